@@ -150,7 +150,6 @@ fn caches_match_a_recount(cluster: &Cluster) {
             let count = |is_counted: fn(&Pod) -> bool| group.pods.values().filter(|pod| is_counted(pod)).count() as i32;
             let active = count(Pod::is_active);
             assert_eq!(group.active, active, "active Pods of {key:?}");
-            assert_eq!(group.active_by_node.values().sum::<i32>(), active, "active Pods by node of {key:?}");
             assert_eq!(group.ready_since.values().sum::<i32>(), count(|pod| pod.is_active() && pod.is_ready()), "ready Pods of {key:?}");
             let terminating = count(|pod| !pod.is_active() && pod.metadata.deletion_timestamp.is_some());
             assert_eq!(group.terminating, terminating, "terminating Pods of {key:?}");

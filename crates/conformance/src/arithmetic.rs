@@ -139,9 +139,10 @@ const SECOND: i64 = 1_000_000_000;
 fn active_pods_with_ranks(input: &Json) -> Json {
     let now = SimTime::from_millis(input["now"].as_u64().unwrap_or_default().saturating_mul(1000));
     let pods = input["pods"].as_array().into_iter().flatten();
-    let mut pods: Vec<(&str, Candidate)> = pods.map(|pod| (text(pod, "name"), candidate(pod))).collect();
-    sort_for_deletion(&mut pods, |(_, candidate)| candidate, now);
-    json!({"order": pods.iter().map(|(name, _)| name).collect::<Vec<_>>()})
+    let mut order: Vec<Candidate> = pods.clone().map(candidate).collect();
+    sort_for_deletion(&mut order, usize::MAX, now);
+    let name = |sorted: &Candidate| pods.clone().find(|pod| candidate(pod) == *sorted).map(|pod| text(pod, "name"));
+    json!({"order": order.iter().map(name).collect::<Vec<_>>()})
 }
 
 fn candidate(pod: &Json) -> Candidate {

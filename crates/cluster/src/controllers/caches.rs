@@ -11,6 +11,7 @@ use rollscope_api::meta::{Labels, Uid};
 use rollscope_api::pod::{Pod, PodPhase};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -57,12 +58,36 @@ impl Caches {
 }
 
 /// The common properties of the Pods in a group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupKey {
     /// The UID of the controlling owner, or 0 if there is none.
     pub controller: Uid,
     pub namespace: EcoString,
     pub labels: Arc<Labels>,
+}
+
+impl GroupKey {
+    pub(super) fn of(pod: &Pod) -> GroupKey {
+        GroupKey {
+            controller: pod.metadata.controller_of().map(|owner| owner.uid).unwrap_or_default(),
+            namespace: pod.metadata.namespace.clone(),
+            labels: pod.metadata.labels.clone(),
+        }
+    }
+}
+
+impl Ord for GroupKey {
+    fn cmp(&self, other: &GroupKey) -> Ordering {
+        // The Pods of one template share their labels.
+        let by_labels = || if Arc::ptr_eq(&self.labels, &other.labels) { Ordering::Equal } else { self.labels.cmp(&other.labels) };
+        (self.controller, &self.namespace).cmp(&(other.controller, &other.namespace)).then_with(by_labels)
+    }
+}
+
+impl PartialOrd for GroupKey {
+    fn partial_cmp(&self, other: &GroupKey) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 /// Pods with the same controller and labels, and their counts.
@@ -76,8 +101,6 @@ pub struct PodGroup {
     pub terminating: i32,
     /// The number of active Pods that are Ready, by the time of the transition.
     pub ready_since: BTreeMap<Time, i32>,
-    /// The number of active Pods by node. Unbound Pods count under the empty name.
-    pub active_by_node: BTreeMap<EcoString, i32>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -97,12 +120,12 @@ impl PodIndex {
     }
 
     fn insert(&mut self, pod: &Arc<Pod>) {
-        self.groups.entry(group_key(pod)).or_default().add(pod);
+        self.groups.entry(GroupKey::of(pod)).or_default().add(pod);
     }
 
     /// Expects a Pod that is in the index. Its version does not matter.
     fn remove(&mut self, pod: &Pod) {
-        let group_key = group_key(pod);
+        let group_key = GroupKey::of(pod);
         let group = self.groups.get_mut(&group_key).expect("every Pod in the index is in its group");
         group.remove(pod.metadata.uid);
         if group.pods.is_empty() {
@@ -111,19 +134,11 @@ impl PodIndex {
     }
 
     fn replace(&mut self, old: &Pod, new: &Arc<Pod>) {
-        let group_key = group_key(new);
-        if group_key != self::group_key(old) {
+        let group_key = GroupKey::of(new);
+        if group_key != GroupKey::of(old) {
             self.remove(old);
         }
         self.groups.entry(group_key).or_default().add(new);
-    }
-}
-
-fn group_key(pod: &Pod) -> GroupKey {
-    GroupKey {
-        controller: pod.metadata.controller_of().map(|owner| owner.uid).unwrap_or_default(),
-        namespace: pod.metadata.namespace.clone(),
-        labels: pod.metadata.labels.clone(),
     }
 }
 
@@ -146,9 +161,8 @@ impl PodGroup {
 
     fn count(&mut self, counted: &Counted, by: i32) {
         match counted {
-            Counted::Active { node, ready_since } => {
+            Counted::Active { ready_since } => {
                 self.active += by;
-                count(&mut self.active_by_node, (*node).clone(), by);
                 if let Some(since) = ready_since {
                     count(&mut self.ready_since, *since, by);
                 }
@@ -161,17 +175,17 @@ impl PodGroup {
 
 /// How a Pod counts in its group.
 #[derive(PartialEq)]
-enum Counted<'a> {
-    Active { node: &'a EcoString, ready_since: Option<Time> },
+enum Counted {
+    Active { ready_since: Option<Time> },
     Terminating,
     Ended,
 }
 
-impl Counted<'_> {
-    fn new(pod: &Pod) -> Counted<'_> {
+impl Counted {
+    fn new(pod: &Pod) -> Counted {
         if pod.is_active() {
             let ready_since = pod.is_ready().then(|| pod.ready_since().unwrap_or_default());
-            Counted::Active { node: &pod.node_name, ready_since }
+            Counted::Active { ready_since }
         } else if matches!(pod.status.phase, PodPhase::Succeeded | PodPhase::Failed) {
             Counted::Ended
         } else {
@@ -180,7 +194,7 @@ impl Counted<'_> {
     }
 }
 
-fn count<K: Ord>(counts: &mut BTreeMap<K, i32>, key: K, by: i32) {
+fn count(counts: &mut BTreeMap<Time, i32>, key: Time, by: i32) {
     use std::collections::btree_map::Entry;
     match counts.entry(key) {
         Entry::Vacant(entry) => drop(entry.insert(by)),

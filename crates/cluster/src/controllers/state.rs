@@ -7,6 +7,7 @@ use crate::apiserver::store::Change;
 use crate::cluster::Cluster;
 use crate::controllers::caches::Caches;
 use crate::controllers::expectations::Expectations;
+use crate::controllers::replica_set::candidates::CandidateIndex;
 use crate::controllers::replica_set::consistency::WrittenVersions;
 use crate::controllers::workqueue::WorkQueue;
 use crate::controllers::{CONTROLLERS, Controller};
@@ -33,6 +34,8 @@ pub struct ControllerState {
     pub expectations: Expectations,
     /// Used only by the ReplicaSet controller.
     pub written: WrittenVersions,
+    /// Used only by the ReplicaSet controller.
+    pub candidates: CandidateIndex,
 }
 
 impl ControllerState {

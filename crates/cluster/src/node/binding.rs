@@ -1,14 +1,15 @@
 //! The scheduler of the node model: assigns Pods to nodes in turn, and skips nodes that cannot take them.
 
 use super::NodeModel;
+use crate::apiserver::store::Change;
 use crate::cluster::Cluster;
+use crate::object::Object;
 use ecow::EcoString;
 use rollscope_api::meta::Uid;
 use rollscope_api::node::{Node, Taint};
 use rollscope_api::pod::Pod;
 use rollscope_api::value::Value;
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 impl Cluster {
     /// Binds new Pods, after Pods that no node could take if a node has changed since. Returns whether there were any.
@@ -28,13 +29,11 @@ impl Cluster {
         let key = state.key.clone();
         let Some(pod) = self.store.pod(&key).cloned() else { return };
         let node: EcoString = if pod.node_name.is_empty() {
-            let candidates: Vec<&Arc<Node>> = self.store.nodes().filter(|node| can_run(node, &pod)).collect();
-            let Some(name) = next_node(&self.nodes, &candidates) else {
+            let Some(name) = self.next_node(&pod) else {
                 self.nodes.unschedulable_pods.push(uid);
                 return;
             };
             self.nodes.last_used_node = name.clone();
-            let name: EcoString = name;
             self.assign_pod(key, name.clone());
             name
         } else {
@@ -47,13 +46,28 @@ impl Cluster {
             self.accept(uid);
         }
     }
+
+    /// Returns the first node after the one used last that can run the Pod. After the highest number comes the lowest again.
+    fn next_node(&self, pod: &Pod) -> Option<EcoString> {
+        let NodeModel { in_turn, last_used_node, .. } = &self.nodes;
+        let next = in_turn.partition_point(|node| by_number(&node.metadata.name, last_used_node).is_le());
+        let (before, after) = in_turn.split_at(next);
+        after.iter().chain(before).find(|node| can_run(node, pod)).map(|node| node.metadata.name.clone())
+    }
 }
 
-/// Returns the next node after the one used last. After the highest number comes the lowest again.
-fn next_node(nodes: &NodeModel, candidates: &[&Arc<Node>]) -> Option<EcoString> {
-    let names = || candidates.iter().map(|node| &node.metadata.name);
-    let after = names().filter(|name| by_number(name, &nodes.last_used_node) == Ordering::Greater).min_by(|a, b| by_number(a, b));
-    after.or_else(|| names().min_by(|a, b| by_number(a, b))).cloned()
+impl NodeModel {
+    /// Adds, replaces or removes a node in the scheduler's list.
+    pub(super) fn update_node(&mut self, change: &Change) {
+        self.nodes_changed = true;
+        let index = self.in_turn.partition_point(|node| by_number(&node.metadata.name, &change.key).is_lt());
+        if change.old.is_some() {
+            self.in_turn.remove(index);
+        }
+        if let Some(Object::Node(node)) = &change.new {
+            self.in_turn.insert(index, node.clone());
+        }
+    }
 }
 
 /// Compares names such that node-2 comes before node-10.

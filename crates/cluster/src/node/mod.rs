@@ -22,6 +22,7 @@ use crate::time::SimTime;
 use crate::timer_queue::TimerQueue;
 use ecow::EcoString;
 use rollscope_api::meta::Uid;
+use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,6 +38,8 @@ pub(crate) struct NodeModel {
     new_pods: Vec<Uid>,
     /// Pods that no node could take.
     unschedulable_pods: Vec<Uid>,
+    /// All nodes, in the order in which they get Pods.
+    in_turn: Vec<Arc<Node>>,
     nodes_changed: bool,
     pods_created: u64,
     pods_created_by_image: BTreeMap<String, u64>,
@@ -121,6 +124,7 @@ impl NodeModel {
             pods: BTreeMap::new(),
             new_pods: Vec::new(),
             unschedulable_pods: Vec::new(),
+            in_turn: Vec::new(),
             nodes_changed: false,
             pods_created: 0,
             pods_created_by_image: BTreeMap::new(),
@@ -228,7 +232,7 @@ impl Cluster {
     /// Follows changes of Pods and nodes.
     pub(crate) fn update_node_model(&mut self, change: &Change) {
         if change.resource == Resource::Nodes {
-            self.nodes.nodes_changed = true;
+            self.nodes.update_node(change);
         }
         match (&change.old, &change.new) {
             (None, Some(Object::Pod(pod))) => self.nodes.register(&change.key, pod),

@@ -205,13 +205,13 @@ fn turn(branch: &Branch, pod: &Pod, language: Language) -> Option<Turn> {
     let owner = pod.metadata.controller_of().filter(|_| pod.is_active())?;
     let rs = branch.cluster().store().replica_set(&format!("{}/{}", pod.metadata.namespace, owner.name))?;
     let order = deletion_order(branch.cluster(), rs);
-    let index = order.iter().position(|(other, _)| other.metadata.uid == pod.metadata.uid)?;
-    let name = |index: usize| order[index].0.metadata.name.to_string();
+    let index = order.iter().position(|victim| victim.pod == pod.metadata.name)?;
+    let name = |index: usize| order[index].pod.to_string();
     let reason = |rule| explain::deletion_reason(rule, language);
     Some(Turn {
         rank: index + 1,
         of: order.len(),
-        after: index.checked_sub(1).and_then(|previous| Some((name(previous), reason(order[previous].1?)))),
-        before: order[index].1.map(|rule| (name(index + 1), reason(rule))),
+        after: index.checked_sub(1).and_then(|previous| Some((name(previous), reason(order[previous].because?)))),
+        before: order[index].because.map(|rule| (name(index + 1), reason(rule))),
     })
 }

@@ -11,6 +11,7 @@ use crate::controllers::SyncError;
 use crate::controllers::caches::{GroupKey, PodGroup, PodIndex};
 use crate::object::Resource;
 use crate::trace::Rule;
+use ecow::EcoString;
 use rollscope_api::meta::{OwnerReference, Uid};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -43,6 +44,17 @@ impl ClaimedPods {
         pods.retain(|pod| self.adopted.iter().all(|adopted| adopted.metadata.uid != pod.metadata.uid));
         pods.extend(self.adopted.iter().cloned());
         pods
+    }
+
+    pub(super) fn has_adopted(&self) -> bool {
+        !self.adopted.is_empty()
+    }
+
+    /// Expects the UID of one of the active Pods.
+    pub(super) fn name_of(&self, uid: Uid, cached: &PodIndex, rs: &ReplicaSet) -> EcoString {
+        let own = cached.groups_of(rs.metadata.uid).find_map(|(_, group)| group.pods.get(&uid));
+        let pod = own.or_else(|| self.adopted.iter().find(|pod| pod.metadata.uid == uid));
+        pod.expect("an active Pod is either cached or adopted").metadata.name.clone()
     }
 
     fn count_group(&mut self, rs: &ReplicaSet, key: &GroupKey, group: &PodGroup) {
@@ -150,6 +162,11 @@ pub(super) fn controller_ref(rs: &ReplicaSet) -> OwnerReference {
         controller: Some(true),
         block_owner_deletion: Some(true),
     }
+}
+
+/// Returns whether the Pods of a group belong to the ReplicaSet, and will not be released.
+pub(super) fn owns(rs: &ReplicaSet, key: &GroupKey) -> bool {
+    key.controller == rs.metadata.uid && selects(rs, key)
 }
 
 fn selects(rs: &ReplicaSet, key: &GroupKey) -> bool {

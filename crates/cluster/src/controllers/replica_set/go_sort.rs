@@ -11,9 +11,16 @@ const LONG: usize = 50;
 
 /// Sorts a slice. `less` returns whether its first argument must come before its second.
 pub fn sort<T>(data: &mut [T], less: impl FnMut(&T, &T) -> bool) {
+    sort_first(data, usize::MAX, less);
+}
+
+/// Like [`sort`], but skips ranges that lie beyond the first `count` elements.
+///
+/// These elements are the same as after a full sort, even if the order has cycles, provided that it has no ties.
+pub(super) fn sort_first<T>(data: &mut [T], count: usize, less: impl FnMut(&T, &T) -> bool) {
     let end = data.len();
     if end > 1 {
-        Sorter { data, less }.pdqsort(0, end, bit_length(end));
+        Sorter { data, count, less }.pdqsort(0, end, bit_length(end));
     }
 }
 
@@ -32,6 +39,8 @@ enum Hint {
 
 struct Sorter<'a, T, F> {
     data: &'a mut [T],
+    /// The number of elements at the front that must be sorted.
+    count: usize,
     less: F,
 }
 
@@ -43,7 +52,7 @@ impl<T, F: FnMut(&T, &T) -> bool> Sorter<'_, T, F> {
     /// Sorts `a..b`. Switches to heapsort after `limit` bad pivots.
     fn pdqsort(&mut self, mut a: usize, mut b: usize, mut limit: u32) {
         let (mut was_balanced, mut was_partitioned) = (true, true);
-        loop {
+        while a < self.count {
             let length = b - a;
             if length <= MAX_INSERTION {
                 return self.insertion_sort(a, b);
@@ -302,6 +311,23 @@ mod tests {
     fn check(case: &str, fill: impl Fn(u32, u32) -> u32, less: impl Fn(u32, u32) -> bool, go: [u32; 9]) {
         for (length, expected) in LENGTHS.into_iter().zip(go) {
             assert_eq!(fingerprint(length, &fill, &less), expected, "{case}, {length} elements");
+        }
+    }
+
+    #[test]
+    fn the_first_elements_do_not_depend_on_sorting_the_others() {
+        // One pair in `period` is compared the wrong way round, which makes cycles.
+        for (length, period) in LENGTHS.into_iter().flat_map(|length| [2, 10, 300].map(|period| (length, period))) {
+            let less = |a: &u32, b: &u32| (a < b) != mix(mix(*a) ^ mix(*b)).is_multiple_of(period);
+            for data in [(0..length).collect::<Vec<_>>(), (0..length).map(mix).collect()] {
+                let mut all = data.clone();
+                sort(&mut all, less);
+                for count in [1, 2, 5, data.len() / 2] {
+                    let mut first = data.clone();
+                    sort_first(&mut first, count, less);
+                    assert_eq!(first[..count], all[..count], "{count} of {length}, period {period}");
+                }
+            }
         }
     }
 

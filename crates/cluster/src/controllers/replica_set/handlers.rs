@@ -17,6 +17,8 @@ use std::time::Duration;
 pub(crate) fn on_change(cluster: &mut Cluster, change: &Change) {
     let now = cluster.now();
     let state = cluster.controller_mut(Controller::ReplicaSet);
+    let [old_pod, new_pod] = [&change.old, &change.new].map(|object| object.as_ref()?.as_pod().map(Arc::as_ref));
+    state.candidates.update(old_pod, new_pod);
     match (&change.old, &change.new) {
         (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => {
             if old.metadata.uid != new.metadata.uid {

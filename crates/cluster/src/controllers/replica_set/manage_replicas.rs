@@ -1,16 +1,16 @@
 //! Creates missing Pods and deletes surplus ones. Models `manageReplicas` of replica_set.go.
 
 use super::claim::{ClaimedPods, controller_ref};
-use super::decision::{RankingRule, ReplicaSetDecision, Victim};
-use super::ranking::{Candidate, less, related_pods_by_node, sort_for_deletion};
+use super::decision::ReplicaSetDecision;
 use super::slow_start::slow_start_batch;
+use super::victims::get_pods_to_delete;
 use crate::apiserver::store::Key;
 use crate::cluster::Cluster;
 use crate::controllers::{Controller, SyncError};
 use crate::object::Resource;
 use crate::trace::Rule;
 use ecow::{EcoString, eco_format, eco_vec};
-use rollscope_api::meta::ObjectMeta;
+use rollscope_api::meta::{ObjectMeta, object_key};
 use rollscope_api::names::is_dns1123_subdomain;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -114,10 +114,9 @@ pub fn pods_prefix(name: &str) -> EcoString {
 fn delete_surplus_pods(cluster: &mut Cluster, rs: &ReplicaSet, pods: &ClaimedPods, diff: i32) -> Result<(), SyncError> {
     let key = rs.metadata.key();
     let now = cluster.now();
-    let chosen = pods_to_delete(cluster, rs, pods, diff as usize);
-    let mut keys: Vec<Key> = chosen.iter().map(|(pod, _)| pod.metadata.key()).collect();
+    let victims = get_pods_to_delete(cluster, rs, pods, diff as usize);
+    let mut keys: Vec<Key> = victims.iter().map(|victim| object_key(&rs.metadata.namespace, &victim.pod)).collect();
     cluster.controller_mut(Controller::ReplicaSet).expectations.expect_deletions(&key, keys.iter().cloned(), now);
-    let victims = chosen.into_iter().map(|(pod, because)| Victim { pod: pod.metadata.name.clone(), because }).collect();
     let (desired, active) = (rs.spec.replicas, pods.active);
     let decision = ReplicaSetDecision::PodsDeleted { desired, active, diff, burst: BURST_REPLICAS, victims };
     cluster.record_decision(&key, "manageReplicas", Rule::ReplicaSet(decision));
@@ -150,33 +149,4 @@ fn delete_pod(cluster: &mut Cluster, rs: &ReplicaSet, pod: &str) -> Result<(), S
     }
     cluster.record_event(by, about, ("Warning", "FailedDelete"), eco_format!("Error deleting: {error}"));
     Err(SyncError::Other(format!("unable to delete pods: {error}")))
-}
-
-/// Returns the Pods to delete, each with the rule that ranks it before the next one. Models `getPodsToDelete`.
-fn pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &ClaimedPods, diff: usize) -> Vec<(Arc<Pod>, Option<RankingRule>)> {
-    let active = pods.active_pods(&cluster.controller(Controller::ReplicaSet).caches.pods, rs);
-    if diff >= active.len() {
-        return active.into_iter().map(|pod| (pod, None)).collect();
-    }
-    let mut chosen = in_deletion_order(cluster, rs, active);
-    chosen.truncate(diff);
-    chosen
-}
-
-/// Returns a ReplicaSet's Pods in the order in which scaling down would delete them now, each with the rule that ranks it
-/// before the next one.
-pub fn deletion_order(cluster: &Cluster, rs: &ReplicaSet) -> Vec<(Arc<Pod>, Option<RankingRule>)> {
-    let active = ClaimedPods::default().active_pods(&cluster.controller(Controller::ReplicaSet).caches.pods, rs);
-    in_deletion_order(cluster, rs, active)
-}
-
-fn in_deletion_order(cluster: &Cluster, rs: &ReplicaSet, pods: Vec<Arc<Pod>>) -> Vec<(Arc<Pod>, Option<RankingRule>)> {
-    let pods_on_node = related_pods_by_node(&cluster.controller(Controller::ReplicaSet).caches, rs);
-    let mut ranked: Vec<(Candidate, Arc<Pod>)> = pods.into_iter().map(|pod| (Candidate::new(&pod, &pods_on_node), pod)).collect();
-    let now = cluster.now();
-    sort_for_deletion(&mut ranked, |(candidate, _)| candidate, now);
-    let rule = |pair: &[(Candidate, Arc<Pod>)]| Some(less(&pair[0].0, &pair[1].0, now).unwrap_or(RankingRule::Tie));
-    let mut rules: Vec<Option<RankingRule>> = ranked.windows(2).map(rule).collect();
-    rules.push(None);
-    ranked.into_iter().map(|(_, pod)| pod).zip(rules).collect()
 }

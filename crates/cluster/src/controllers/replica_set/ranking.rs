@@ -1,24 +1,18 @@
 //! The order in which Pods are deleted when a ReplicaSet is scaled down.
 //!
-//! Models `ActivePodsWithRanks` of pkg/controller/controller_utils.go, and `getPodsRankedByRelatedPodsOnSameNode` and
-//! `getIndirectlyRelatedPods` of replica_set.go.
+//! Models `ActivePodsWithRanks` of pkg/controller/controller_utils.go.
 
 use super::decision::RankingRule;
 use super::go_sort;
-use crate::controllers::caches::Caches;
 use crate::time::SimTime;
-use ecow::EcoString;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
-use rollscope_api::replica_set::ReplicaSet;
-use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// Models `PodDeletionCost`.
 const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// The properties of a Pod that its rank depends on. Times are in nanoseconds since the start.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Candidate {
     pub uid: Uid,
     /// The Pod is bound to a node.
@@ -35,9 +29,12 @@ pub struct Candidate {
     pub created: i64,
 }
 
+/// The properties that [`less`] compares before the rank, in the same order.
+pub(super) type Standing = (bool, u8, bool, i32);
+
 impl Candidate {
-    /// Adds the UID to the creation time, so that Pods created in the same second are ordered.
-    pub(super) fn new(pod: &Pod, pods_on_node: &BTreeMap<EcoString, i32>) -> Candidate {
+    /// Leaves the rank at 0. Adds the UID to the creation time, so that Pods created in the same second are ordered.
+    pub(super) fn new(pod: &Pod) -> Candidate {
         let nanoseconds = |time: rollscope_api::time::Time| time.since_zero().saturating_mul(1_000_000_000);
         let created = pod.metadata.creation_timestamp.map_or(0, nanoseconds);
         let uid = pod.metadata.uid;
@@ -48,10 +45,14 @@ impl Candidate {
             ready: pod.is_ready(),
             ready_since: pod.ready_since().map(nanoseconds),
             deletion_cost: pod.metadata.annotation(POD_DELETION_COST).map_or(0, deletion_cost),
-            rank: pods_on_node.get(&pod.node_name).copied().unwrap_or(0),
+            rank: 0,
             restarts: pod.status.container_statuses.iter().map(|c| c.restart_count).max().unwrap_or(0),
             created: created.saturating_add_unsigned(uid.0),
         }
+    }
+
+    pub(super) fn standing(&self) -> Standing {
+        (self.assigned, self.phase, self.ready, self.deletion_cost)
     }
 }
 
@@ -61,9 +62,21 @@ pub fn deletion_cost(text: &str) -> i32 {
     if well_formed { text.parse().unwrap_or(0) } else { 0 }
 }
 
-/// Sorts items such that those whose Pods are deleted first come first. Models `sort.Sort(ActivePodsWithRanks)`.
-pub fn sort_for_deletion<T>(items: &mut [T], candidate: impl Fn(&T) -> &Candidate, now: SimTime) {
-    go_sort::sort(items, |a, b| less(candidate(a), candidate(b), now).is_some());
+/// Moves the `count` Pods that are deleted first to the front, in order. Models `sort.Sort(ActivePodsWithRanks)`.
+pub fn sort_for_deletion(candidates: &mut [Candidate], count: usize, now: SimTime) {
+    go_sort::sort_first(candidates, count, |a, b| less(a, b, now).is_some());
+}
+
+/// Returns whether [`less`] is certain to have no cycles among these Pods, so that any sort gives the same result.
+///
+/// Pods that became Ready in the same second are compared by restarts and age, but those a few seconds apart by UID. A cycle needs
+/// both comparisons, and they must disagree.
+pub(super) fn is_transitive(candidates: &[Candidate], now: SimTime) -> bool {
+    let mut ready = candidates.iter().filter(|candidate| candidate.ready);
+    let Some(first) = ready.next() else { return true };
+    let restarts_and_age = |candidate: &Candidate| (candidate.restarts, age_rank(candidate.created, now));
+    let of_first = restarts_and_age(first);
+    ready.clone().all(|other| other.ready_since == first.ready_since) || ready.all(|other| restarts_and_age(other) == of_first)
 }
 
 /// Returns the rule by which `a` is deleted before `b`, if there is one. Models `ActivePodsWithRanks.Less`.
@@ -106,12 +119,15 @@ fn less_by_age(
     now: SimTime,
     rule: fn(i32, i32) -> RankingRule,
 ) -> Option<RankingRule> {
-    let now = i64::try_from(now.0).unwrap_or(i64::MAX);
-    let (rank_a, rank_b) = (log2(now.saturating_sub(since_a)), log2(now.saturating_sub(since_b)));
+    let (rank_a, rank_b) = (age_rank(since_a, now), age_rank(since_b, now));
     if rank_a == rank_b {
         return (a.uid < b.uid).then_some(RankingRule::Uid);
     }
     (rank_a < rank_b).then_some(rule(rank_a, rank_b))
+}
+
+fn age_rank(since: i64, now: SimTime) -> i32 {
+    log2(i64::try_from(now.0).unwrap_or(i64::MAX).saturating_sub(since))
 }
 
 /// Returns the binary logarithm of a duration in nanoseconds, rounded down, or -1 if it is not positive.
@@ -138,27 +154,6 @@ fn log2(duration: i64) -> i32 {
     let lowered = missing * 1_442_695_040_888_963_407;
     let nearest_is_next = exponent + 1 >= 49 && lowered < (1i128 << (exponent + 1 - 48)) * 1_000_000_000_000_000_000;
     exponent + i32::from(nearest_is_next)
-}
-
-/// Returns the number of active Pods on each node that belong to ReplicaSets with the same owner. Models
-/// `getIndirectlyRelatedPods` and the counting in `getPodsRankedByRelatedPodsOnSameNode`.
-///
-/// Like upstream, matches Pods by selector, whoever owns them. A ReplicaSet without an owner has no related Pods, not even
-/// its own.
-pub(super) fn related_pods_by_node(caches: &Caches, rs: &ReplicaSet) -> BTreeMap<EcoString, i32> {
-    let mut by_node = BTreeMap::new();
-    let Some(owner) = rs.metadata.controller_of() else { return by_node };
-    let is_related = |other: &&Arc<ReplicaSet>| other.metadata.controller_of().is_some_and(|other| other.uid == owner.uid);
-    let related: Vec<_> = caches.replica_sets.values().filter(is_related).collect();
-    for (key, group) in caches.pods.groups() {
-        let selects = |rs: &&Arc<ReplicaSet>| *rs.metadata.namespace == *key.namespace && rs.spec.selector.matches(&key.labels);
-        if related.iter().any(selects) {
-            for (node, count) in &group.active_by_node {
-                *by_node.entry(node.clone()).or_insert(0) += count;
-            }
-        }
-    }
-    by_node
 }
 
 #[cfg(test)]

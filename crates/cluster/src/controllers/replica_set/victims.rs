@@ -1,0 +1,60 @@
+//! Chooses the Pods to delete when a ReplicaSet is scaled down, by the rules in `ranking.rs`.
+//!
+//! Models `getPodsToDelete`, `getPodsRankedByRelatedPodsOnSameNode` and `getIndirectlyRelatedPods` of replica_set.go.
+
+use super::candidates::Ranks;
+use super::claim::{ClaimedPods, owns};
+use super::decision::{RankingRule, Victim};
+use super::ranking::{Candidate, is_transitive, less, sort_for_deletion};
+use crate::cluster::Cluster;
+use crate::controllers::Controller;
+use crate::controllers::state::ControllerState;
+use crate::time::SimTime;
+use rollscope_api::replica_set::ReplicaSet;
+
+/// Models `getPodsToDelete`.
+pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &ClaimedPods, diff: usize) -> Vec<Victim> {
+    let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
+    let cached = &state.caches.pods;
+    if diff >= pods.active as usize {
+        return pods.active_pods(cached, rs).iter().map(|pod| Victim { pod: pod.metadata.name.clone(), because: None }).collect();
+    }
+    let ranks = rank_by_related_pods(state, rs);
+    // The first Pod that stays is needed, too, to say why the one before it is deleted.
+    let mut candidates = ranks.shortlist(|group| owns(rs, group), diff + 1);
+    if pods.has_adopted() || !is_transitive(&candidates, now) {
+        // The index may lack adopted Pods. And if the order has cycles, only upstream's input gives upstream's result.
+        candidates = pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect();
+    }
+    sort_for_deletion(&mut candidates, diff + 1, now);
+    let victim = |(candidate, because): (&Candidate, _)| Victim { pod: pods.name_of(candidate.uid, cached, rs), because };
+    with_rules(&candidates, now).take(diff).map(victim).collect()
+}
+
+/// Returns all of a ReplicaSet's active Pods in the order in which scaling down would delete them now.
+pub fn deletion_order(cluster: &Cluster, rs: &ReplicaSet) -> Vec<Victim> {
+    let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
+    let (pods, cached, ranks) = (ClaimedPods::default(), &state.caches.pods, rank_by_related_pods(state, rs));
+    let mut candidates: Vec<_> = pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect();
+    sort_for_deletion(&mut candidates, usize::MAX, now);
+    with_rules(&candidates, now).map(|(candidate, because)| Victim { pod: pods.name_of(candidate.uid, cached, rs), because }).collect()
+}
+
+/// Pairs each candidate with the rule that ranks it before the next one.
+fn with_rules(sorted: &[Candidate], now: SimTime) -> impl Iterator<Item = (&Candidate, Option<RankingRule>)> {
+    let rules = sorted.windows(2).map(move |pair| Some(less(&pair[0], &pair[1], now).unwrap_or(RankingRule::Tie)));
+    sorted.iter().zip(rules.chain([None]))
+}
+
+/// Counts the active Pods on each node that belong to ReplicaSets with the same owner. Models `getIndirectlyRelatedPods` and
+/// `getPodsRankedByRelatedPodsOnSameNode`.
+///
+/// Like upstream, matches Pods by selector, whoever owns them. A ReplicaSet without an owner has no related Pods, not even
+/// its own.
+fn rank_by_related_pods<'a>(state: &'a ControllerState, rs: &ReplicaSet) -> Ranks<'a> {
+    let owner = |rs: &ReplicaSet| rs.metadata.controller_of().map(|owner| owner.uid);
+    let related: Vec<_> = state.caches.replica_sets.values().filter(|other| owner(rs).is_some() && owner(other) == owner(rs)).collect();
+    state
+        .candidates
+        .rank_by(|group| related.iter().any(|rs| rs.metadata.namespace == group.namespace && rs.spec.selector.matches(&group.labels)))
+}
