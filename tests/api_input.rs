@@ -81,7 +81,7 @@ proptest! {
     #[test]
     fn no_value_of_a_field_makes_parsing_panic(text in ".{0,40}", total in any::<i64>()) {
         let _ = Quantity::parse(&text).map(|quantity| (quantity.value(), quantity.milli_value(), quantity.dump()));
-        let _ = IntOrString::String(text.clone()).scaled_value_wide(total, true);
+        let _ = IntOrString::String(text.as_str().into()).scaled_value_wide(total, true);
         let _ = hint::nearest(&text, ["RollingUpdate", "Recreate"]);
         let _ = Selector::parse(&text);
     }

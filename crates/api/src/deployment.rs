@@ -6,7 +6,7 @@ use crate::meta::ObjectMeta;
 use crate::pod::PodTemplateSpec;
 use crate::time::Time;
 use crate::value::{Map, Value};
-use ecow::EcoString;
+use ecow::{EcoString, EcoVec};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +26,7 @@ pub enum DeploymentStrategy {
 pub struct DeploymentSpec {
     pub replicas: i32,
     pub selector: Arc<LabelSelector>,
-    pub template: PodTemplateSpec,
+    pub template: Arc<PodTemplateSpec>,
     pub strategy: DeploymentStrategy,
     /// Seconds for which a Pod must be Ready before it counts as available.
     pub min_ready_seconds: i32,
@@ -70,7 +70,7 @@ pub struct DeploymentStatus {
     pub terminating_replicas: Option<i32>,
     /// Number of collisions between hashes of Pod templates. `None` if there were none.
     pub collision_count: Option<i32>,
-    pub conditions: Vec<DeploymentCondition>,
+    pub conditions: EcoVec<DeploymentCondition>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -122,7 +122,7 @@ impl DeploymentSpec {
         DeploymentSpec {
             replicas: int32(value, "replicas").unwrap_or(1),
             selector: Arc::new(value.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
-            template: value.get("template").map(PodTemplateSpec::from_value).unwrap_or_default(),
+            template: value.get("template").map(PodTemplateSpec::from_value).map(Arc::new).unwrap_or_default(),
             strategy,
             min_ready_seconds: int32(value, "minReadySeconds").unwrap_or(0),
             revision_history_limit: int32(value, "revisionHistoryLimit"),

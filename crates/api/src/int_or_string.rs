@@ -2,13 +2,14 @@
 
 use crate::go_text::quote;
 use crate::value::{Data, Value};
+use ecow::EcoString;
 use std::fmt;
 use std::num::IntErrorKind;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IntOrString {
     Int(i32),
-    String(String),
+    String(EcoString),
 }
 
 impl fmt::Display for IntOrString {
@@ -25,7 +26,7 @@ impl IntOrString {
     pub fn from_value(value: &Value) -> Option<IntOrString> {
         match &value.data {
             Data::Int(number) => i32::try_from(*number).ok().map(IntOrString::Int),
-            Data::String(text) => Some(IntOrString::String(text.clone())),
+            Data::String(text) => Some(IntOrString::String(text.into())),
             _ => None,
         }
     }
@@ -41,7 +42,7 @@ impl IntOrString {
     pub fn unmarshal(value: &Value) -> Result<IntOrString, String> {
         let found = match &value.data {
             Data::Null => return Ok(IntOrString::Int(0)),
-            Data::String(text) => return Ok(IntOrString::String(text.clone())),
+            Data::String(text) => return Ok(IntOrString::String(text.into())),
             Data::Int(number) => match i32::try_from(*number) {
                 Ok(number) => return Ok(IntOrString::Int(number)),
                 Err(_) => format!("number {number}"),

@@ -22,14 +22,14 @@ pub enum LabelSelectorOperator {
 }
 
 /// An element of `matchExpressions`. Models `metav1.LabelSelectorRequirement`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelSelectorRequirement {
     pub key: String,
     pub operator: LabelSelectorOperator,
     pub values: Vec<String>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabelSelector {
     pub match_labels: Labels,
     pub match_expressions: Vec<LabelSelectorRequirement>,

@@ -5,9 +5,15 @@ use crate::value::{Data, Map, Value};
 use ecow::{EcoString, EcoVec};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 pub type Labels = BTreeMap<String, String>;
+
+/// Returns an empty map that all objects without labels or annotations share.
+pub fn no_labels() -> Arc<Labels> {
+    static EMPTY: LazyLock<Arc<Labels>> = LazyLock::new(Arc::default);
+    EMPTY.clone()
+}
 
 /// An object's UID. Objects are numbered as they are created, so UIDs sort by age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,13 +47,15 @@ pub struct OwnerReference {
 }
 
 /// Models `metav1.ObjectMeta`, without `managedFields` and `selfLink`.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct ObjectMeta {
     pub name: EcoString,
     /// Prefix for a generated name; empty if the name was not generated.
     pub generate_name: EcoString,
     /// Empty for cluster-scoped objects such as Nodes.
     pub namespace: EcoString,
+    /// The result of [`ObjectMeta::key`], which never changes once the object is stored. Empty before creation. Never sent.
+    pub stored_key: EcoString,
     /// Zero before creation.
     pub uid: Uid,
     /// Revision of the whole store at the last write of this object; zero before creation.
@@ -85,6 +93,29 @@ pub fn object_key(namespace: &str, name: &str) -> EcoString {
     key
 }
 
+impl Default for ObjectMeta {
+    fn default() -> ObjectMeta {
+        ObjectMeta {
+            name: EcoString::new(),
+            generate_name: EcoString::new(),
+            namespace: EcoString::new(),
+            stored_key: EcoString::new(),
+            uid: Uid::default(),
+            resource_version: 0,
+            generation: 0,
+            creation_timestamp: None,
+            creation_nanos: 0,
+            idle_scalings: 0,
+            deletion_timestamp: None,
+            deletion_grace_period_seconds: None,
+            labels: no_labels(),
+            annotations: no_labels(),
+            owner_references: EcoVec::new(),
+            finalizers: Vec::new(),
+        }
+    }
+}
+
 impl ObjectMeta {
     /// Returns the owner that manages this object. Models `metav1.GetControllerOf`.
     pub fn controller_of(&self) -> Option<&OwnerReference> {
@@ -93,11 +124,12 @@ impl ObjectMeta {
 
     /// Returns `namespace/name`, the key that controllers use in their queues. Models `MetaNamespaceKeyFunc`.
     pub fn key(&self) -> EcoString {
-        object_key(&self.namespace, &self.name)
+        if self.stored_key.is_empty() { object_key(&self.namespace, &self.name) } else { self.stored_key.clone() }
     }
 
     pub fn annotation(&self, key: &str) -> Option<&str> {
-        self.annotations.get(key).map(String::as_str)
+        // Keys share long prefixes, so comparing their lengths first is faster than searching in order.
+        self.annotations.iter().find(|(other, _)| *other == key).map(|(_, value)| value.as_str())
     }
 
     pub fn annotate(&mut self, key: &str, value: impl Into<String>) {
@@ -118,6 +150,7 @@ impl ObjectMeta {
             name: text("name"),
             generate_name: text("generateName"),
             namespace: text("namespace"),
+            stored_key: EcoString::new(),
             uid: Uid::parse(&text("uid")).unwrap_or_default(),
             resource_version: text("resourceVersion").parse().unwrap_or_default(),
             generation: number("generation").unwrap_or_default(),
@@ -181,6 +214,11 @@ impl ObjectMeta {
 }
 
 impl OwnerReference {
+    /// Returns whether this reference of an object in `namespace` refers to `owner`. Does not check the kind.
+    pub fn refers_to(&self, namespace: &str, owner: &ObjectMeta) -> bool {
+        self.uid == owner.uid && self.name == owner.name && namespace == owner.namespace
+    }
+
     fn from_value(value: &Value) -> OwnerReference {
         let text = |key: &str| EcoString::from(value.get(key).and_then(Value::as_str).unwrap_or_default());
         let flag = |key: &str| value.get(key).and_then(Value::as_bool);

@@ -7,7 +7,7 @@ use crate::meta::ObjectMeta;
 use crate::qos::qos_class;
 use crate::time::Time;
 use crate::value::{Map, Value};
-use ecow::EcoString;
+use ecow::{EcoString, EcoVec};
 use std::sync::Arc;
 
 /// Models the part of `Container` that controllers and nodes use.
@@ -26,7 +26,8 @@ pub struct PodSpec {
 
 impl PartialEq for PodSpec {
     fn eq(&self, other: &PodSpec) -> bool {
-        self.value == other.value
+        // Specs usually differ in their images, which are quick to compare.
+        self.containers == other.containers && self.value == other.value
     }
 }
 
@@ -63,6 +64,9 @@ pub struct PodTemplateSpec {
     /// Shared, because most copies of a template differ only in labels.
     pub spec: Arc<PodSpec>,
 }
+
+// `Eq` lets `Arc<PodTemplateSpec>` compare by pointer first.
+impl Eq for PodTemplateSpec {}
 
 impl PodTemplateSpec {
     /// Expects a decoded and defaulted template.
@@ -163,11 +167,11 @@ pub struct PodStatus {
     pub observed_generation: i64,
     pub phase: PodPhase,
     /// The kubelet's conditions in its order, then all others.
-    pub conditions: Vec<PodCondition>,
+    pub conditions: EcoVec<PodCondition>,
     /// When the kubelet accepted the Pod.
     pub start_time: Option<Time>,
     /// One for each container; empty until the kubelet accepts the Pod.
-    pub container_statuses: Vec<ContainerStatus>,
+    pub container_statuses: EcoVec<ContainerStatus>,
 }
 
 impl PodStatus {
@@ -189,7 +193,7 @@ pub struct Pod {
 impl PodStatus {
     /// Drops fractions of seconds, which get lost when a client reads the status and writes it back.
     pub fn round_times(&mut self) {
-        for status in &mut self.container_statuses {
+        for status in self.container_statuses.make_mut() {
             if let Some(ended) = &mut status.last_termination {
                 ended.finished_nanos = 0;
             }

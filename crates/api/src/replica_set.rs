@@ -15,7 +15,7 @@ pub struct ReplicaSetSpec {
     /// Seconds for which a Pod must be Ready before it counts as available.
     pub min_ready_seconds: i32,
     pub selector: Arc<LabelSelector>,
-    pub template: PodTemplateSpec,
+    pub template: Arc<PodTemplateSpec>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -67,7 +67,7 @@ impl ReplicaSet {
                 replicas: int32(spec, "replicas").unwrap_or(1),
                 min_ready_seconds: int32(spec, "minReadySeconds").unwrap_or(0),
                 selector: Arc::new(spec.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
-                template: spec.get("template").map(PodTemplateSpec::from_value).unwrap_or_default(),
+                template: spec.get("template").map(PodTemplateSpec::from_value).map(Arc::new).unwrap_or_default(),
             },
             status: value.get("status").map(ReplicaSetStatus::from_value).unwrap_or_default(),
         }

@@ -1,7 +1,7 @@
 //! The state of a cluster, as plain data.
 
 use crate::apiserver::pods::PreparedSpecs;
-use crate::apiserver::store::{Change, Store};
+use crate::apiserver::store::{Change, Key, Store};
 use crate::controllers::garbage_collector::GarbageCollector;
 use crate::controllers::node_lifecycle::NodeControllers;
 use crate::controllers::state::ControllerState;
@@ -113,7 +113,7 @@ impl Cluster {
     }
 
     /// Records a decision about the object with this key, as part of the current step. `function` is the name upstream.
-    pub(crate) fn record_decision(&mut self, object: &str, function: &'static str, rule: Rule) {
-        self.decisions.push(Decision { object: object.into(), function, rule });
+    pub(crate) fn record_decision(&mut self, object: &Key, function: &'static str, rule: Rule) {
+        self.decisions.push(Decision { object: object.clone(), function, rule });
     }
 }

@@ -7,23 +7,17 @@ use crate::cluster::Cluster;
 use crate::object::{Object, Resource};
 use crate::time::SimTime;
 use ecow::{EcoString, eco_format};
+use fnv::FnvHasher;
 use rollscope_api::event::{Event, InvolvedObject};
-use rollscope_api::meta::{ObjectMeta, Uid};
-use std::collections::BTreeMap;
+use rollscope_api::meta::ObjectMeta;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::Hasher;
 use std::sync::Arc;
 
-/// The fields that make two Events of a recorder the same. Events with the same reason have the same type, too.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct EventIdentity {
-    object: (Uid, EcoString),
-    reason: &'static str,
-    message: EcoString,
-}
-
-/// The memory of a recorder: the key of each Event that it has recorded.
+/// The memory of a recorder: the key of each Event that it has recorded, after [`NewEvent::hash`].
 #[derive(Clone, Debug, Default)]
 pub struct EventMemory {
-    recorded: BTreeMap<EventIdentity, Key>,
+    recorded: BTreeSet<(u64, Key)>,
 }
 
 #[derive(Clone, Debug)]
@@ -35,6 +29,21 @@ pub(crate) struct NewEvent {
     pub(crate) kind: &'static str,
     pub(crate) reason: &'static str,
     pub(crate) message: EcoString,
+}
+
+impl NewEvent {
+    /// Events with the same reason have the same type, too.
+    fn repeats(&self, earlier: &Event) -> bool {
+        let (object, other) = (&self.object, &earlier.involved_object);
+        (object.uid, &object.name, self.reason, &self.message) == (other.uid, &other.name, earlier.reason, &earlier.message)
+    }
+
+    /// Returns a number that is the same for all repetitions of an Event.
+    fn hash(&self) -> u64 {
+        let mut hasher = FnvHasher::with_key(self.object.uid.0);
+        hasher.write(self.message.as_bytes());
+        hasher.finish()
+    }
 }
 
 /// Returns a reference to an object, as recorders write it. Models `reference.GetReference`.
@@ -53,13 +62,13 @@ impl Cluster {
     /// Records an Event, or increments the count of the one that `memory` holds. Models `recordToSink`.
     pub(crate) fn record(&mut self, memory: &mut EventMemory, new: NewEvent) {
         let now = self.now().api();
-        let identity =
-            EventIdentity { object: (new.object.uid, new.object.name.clone()), reason: new.reason, message: new.message.clone() };
-        if let Some(key) = memory.recorded.get(&identity)
-            && let Some(old) = self.store().get(Resource::Events, key).cloned()
-            && let Object::Event(event) = &old
-        {
-            let mut event = Event::clone(event);
+        let hash = new.hash();
+        let mut similar = memory.recorded.range((hash, Key::new())..).take_while(|(other, _)| *other == hash);
+        let repeated = similar.find_map(|(_, key)| match self.store().get(Resource::Events, key)? {
+            old @ Object::Event(event) if new.repeats(event) => Some((old.clone(), Event::clone(event))),
+            _ => None,
+        });
+        if let Some((old, mut event)) = repeated {
             event.count += 1;
             event.last_timestamp = now;
             event.involved_object.resource_version = new.object.resource_version;
@@ -80,7 +89,7 @@ impl Cluster {
             count: 1,
         };
         let key = self.create_object(Resource::Events, Object::Event(Arc::new(event)));
-        memory.recorded.insert(identity, key);
+        memory.recorded.insert((hash, key));
     }
 }
 

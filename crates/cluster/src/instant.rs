@@ -60,7 +60,9 @@ impl Cluster {
         // Kubelets remove Pods that have ended. That does not count as an action.
         let acted = kind != StepKind::NodeEvents && changes.clone().any(is_action);
         let changed = changes.count() > 0;
-        Some(Step { at: self.now, kind, key, decisions: std::mem::take(&mut self.decisions), acted, changed })
+        // Steps are kept for a long time, so their decisions get no spare capacity.
+        let decisions = self.decisions.split_off(0);
+        Some(Step { at: self.now, kind, key, decisions, acted, changed })
     }
 
     /// Runs the first phase that has something to do. Returns its kind, and the key if it is a sync.

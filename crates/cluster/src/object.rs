@@ -98,7 +98,7 @@ impl ResourceInfo {
 
     /// Returns `apps/v1`, or just `v1` for the core group. Models `schema.GroupVersion.String`.
     pub fn api_version(&self) -> String {
-        if self.group.is_empty() { self.version.to_string() } else { format!("{}/{}", self.group, self.version) }
+        if self.group.is_empty() { self.version.to_string() } else { [self.group, self.version].join("/") }
     }
 }
 

@@ -110,7 +110,8 @@ fn find_replica_sets(input: &Json) -> Json {
     let list = list(input);
     let mut d = deployment(input);
     d.spec.template = template(text(input, "templateImage"));
-    let replica_sets = ReplicaSets { new: find_new_replica_set(&d, &list), old: find_old_replica_sets(&d, &list) };
+    let new = find_new_replica_set(&d, &list);
+    let replica_sets = ReplicaSets { old: find_old_replica_sets(new.as_deref(), &list), new };
     let sorted = |sort: &dyn Fn(&mut Vec<Arc<ReplicaSet>>)| {
         let mut list = list.clone();
         sort(&mut list);

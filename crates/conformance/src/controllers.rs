@@ -24,7 +24,7 @@ pub(super) fn int(line: &Json, key: &str) -> i32 {
 
 pub(super) fn int_or_string(value: &Json) -> IntOrString {
     match value {
-        Json::String(text) => IntOrString::String(text.clone()),
+        Json::String(text) => IntOrString::String(text.into()),
         number => IntOrString::Int(number.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or_default()),
     }
 }
@@ -77,10 +77,10 @@ pub(super) fn replica_set((index, value): (usize, &Json)) -> ReplicaSet {
     rs
 }
 
-pub(super) fn template(image: &str) -> PodTemplateSpec {
+pub(super) fn template(image: &str) -> Arc<PodTemplateSpec> {
     let container = Value::map([("image", Value::from(image)), ("name", Value::from("web"))]);
     let spec = PodSpec::new(Value::map([("containers", Value::from(vec![container]))]));
-    PodTemplateSpec { spec: Arc::new(spec), ..PodTemplateSpec::default() }
+    Arc::new(PodTemplateSpec { spec: Arc::new(spec), ..PodTemplateSpec::default() })
 }
 
 pub(super) fn list(input: &Json) -> Vec<Arc<ReplicaSet>> {

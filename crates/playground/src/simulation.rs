@@ -150,7 +150,7 @@ impl Simulation {
             if changes.is_empty() {
                 return;
             }
-            self.changes.extend(changes);
+            if self.changes.is_empty() { self.changes = changes } else { self.changes.extend(changes) }
         }
     }
 }

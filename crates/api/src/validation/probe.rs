@@ -99,6 +99,6 @@ fn http_get_action(errors: &mut Errors, action: &Value, path: &Path) {
 fn port_num_or_name(errors: &mut Errors, action: &Value, path: &Path) {
     match get(action, "port").and_then(IntOrString::from_value).unwrap_or(IntOrString::Int(0)) {
         IntOrString::Int(number) => port_number(errors, path, i64::from(number)),
-        IntOrString::String(name) => invalid_each(errors, path, &name, is_valid_port_name(&name)),
+        IntOrString::String(name) => invalid_each(errors, path, name.as_str(), is_valid_port_name(&name)),
     }
 }

@@ -3,7 +3,6 @@
 //! Models the registries of apps/v1 and core/v1 (`PrepareForCreate`, `PrepareForUpdate`) as far as controllers use them.
 //! Controllers only write specs that were validated before, so Pods alone are validated again.
 
-use super::store::key;
 use super::write::IDLE_SCALINGS;
 use crate::cluster::Cluster;
 use crate::controllers::Controller;
@@ -14,7 +13,7 @@ use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::{ObjectMeta, OwnerReference, Uid};
-use rollscope_api::replica_set::ReplicaSet;
+use rollscope_api::replica_set::{ReplicaSet, ReplicaSetStatus};
 use std::sync::Arc;
 
 impl Cluster {
@@ -33,7 +32,7 @@ impl Cluster {
     /// Fails with AlreadyExists.
     pub(crate) fn create_replica_set(&mut self, by: Controller, mut rs: ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
         self.begin_write(by)?;
-        let key = key(&rs.metadata.namespace, &rs.metadata.name);
+        let key = rs.metadata.key();
         if self.store.replica_set(&key).is_some() {
             return Err(ApiError::already_exists(&Resource::ReplicaSets.info().group_resource(), &rs.metadata.name).into());
         }
@@ -58,10 +57,15 @@ impl Cluster {
     }
 
     /// Fails with NotFound or Conflict.
-    pub(crate) fn update_replica_set_status(&mut self, by: Controller, rs: &ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
+    pub(crate) fn update_replica_set_status(
+        &mut self,
+        by: Controller,
+        read: &ObjectMeta,
+        status: ReplicaSetStatus,
+    ) -> Result<Arc<ReplicaSet>, SyncError> {
         self.begin_write(by)?;
-        let old = self.replica_set_as_read(&rs.metadata)?;
-        let new = ReplicaSet { spec: old.spec.clone(), metadata: old.metadata.clone(), status: rs.status.clone() };
+        let old = self.replica_set_as_read(read)?;
+        let new = ReplicaSet { spec: old.spec.clone(), metadata: old.metadata.clone(), status };
         self.replace_replica_set(&old, new)
     }
 
@@ -73,7 +77,7 @@ impl Cluster {
 
     fn replace_replica_set(&mut self, old: &Arc<ReplicaSet>, mut new: ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
         new.metadata.resource_version = old.metadata.resource_version;
-        let key = key(&old.metadata.namespace, &old.metadata.name);
+        let key = old.metadata.key();
         if new != **old {
             self.commit(Resource::ReplicaSets, key.clone(), Some(Object::ReplicaSet(Arc::new(new))));
         }
@@ -118,7 +122,7 @@ impl Cluster {
 
     fn replace_deployment(&mut self, old: &Arc<Deployment>, mut new: Deployment) -> Result<Arc<Deployment>, SyncError> {
         new.metadata.resource_version = old.metadata.resource_version;
-        let key = key(&old.metadata.namespace, &old.metadata.name);
+        let key = old.metadata.key();
         if new != **old {
             self.commit(Resource::Deployments, key.clone(), Some(Object::Deployment(Arc::new(new))));
         }
@@ -141,7 +145,7 @@ impl Cluster {
         change: OwnerChange,
     ) -> Result<(), SyncError> {
         self.begin_write(by)?;
-        let key = key(&read.namespace, &read.name);
+        let key = read.key();
         let old = self.store.get(resource, &key).filter(|object| object.metadata().uid == read.uid).cloned();
         let old = old.ok_or_else(|| not_found(resource, &key))?;
         let mut new = old.clone();

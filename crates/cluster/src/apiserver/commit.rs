@@ -2,7 +2,7 @@
 //!
 //! Models the path from etcd through the watch cache to informers, without delays.
 
-use super::store::{Change, Key, key};
+use super::store::{Change, Key};
 use crate::cluster::Cluster;
 use crate::controllers::CONTROLLERS;
 use crate::object::{Object, Resource};
@@ -27,8 +27,11 @@ impl Cluster {
             return writes(self);
         }
         self.in_batch = true;
+        let version = self.store.resource_version();
         let result = writes(self);
-        self.after_writes();
+        if self.store.resource_version() != version {
+            self.after_writes();
+        }
         self.in_batch = false;
         result
     }
@@ -60,7 +63,7 @@ impl Cluster {
 
     /// Creates an object that needs neither defaults nor validation. Returns its key.
     pub(crate) fn create_object(&mut self, resource: Resource, new: Object) -> Key {
-        let key = key(&new.metadata().namespace, &new.metadata().name);
+        let key = new.metadata().key();
         self.commit(resource, key, Some(new)).key
     }
 
@@ -69,7 +72,7 @@ impl Cluster {
         if new == *old {
             return new;
         }
-        let key = key(&old.metadata().namespace, &old.metadata().name);
+        let key = old.metadata().key();
         let change = self.commit(resource, key, Some(new));
         change.new.expect("an object was written")
     }

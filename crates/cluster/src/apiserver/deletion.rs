@@ -56,11 +56,11 @@ pub(crate) fn delete_object(cluster: &mut Cluster, resource: Resource, key: &str
         return Ok(if stays { Deletion::Pending(new) } else { Deletion::Gone(new) });
     }
     // A grace period of zero is written before the object is deleted, so watches show both changes.
-    let last = if kept || grace.is_some() { cluster.replace_object(resource, &old, new) } else { old };
+    let last = if kept || grace.is_some() { cluster.replace_object(resource, &old, new) } else { old.clone() };
     if stays {
         return Ok(Deletion::Pending(last));
     }
-    let change = cluster.commit(resource, key.into(), None);
+    let change = cluster.commit(resource, old.metadata().key(), None);
     Ok(Deletion::Gone(change.old.unwrap_or(last)))
 }
 
@@ -71,7 +71,7 @@ pub(crate) fn remove_finalizer(cluster: &mut Cluster, resource: Resource, key: &
     let mut new = old.clone();
     new.metadata_mut().finalizers.retain(|other| other != finalizer);
     if should_delete_during_update(new.metadata(), old.metadata()) {
-        cluster.commit(resource, key.into(), None);
+        cluster.commit(resource, old.metadata().key(), None);
     } else {
         cluster.replace_object(resource, &old, new);
     }

@@ -13,7 +13,7 @@ use crate::object::{Object, Resource};
 use ecow::EcoString;
 use rollscope_api::defaults;
 use rollscope_api::errors::{ApiError, FieldError};
-use rollscope_api::names::{ALPHANUMS, RANDOM_SUFFIX_LENGTH, generated_name_base};
+use rollscope_api::names::{RANDOM_SUFFIX_LENGTH, generated_name_base};
 use rollscope_api::pod::{Pod, PodCondition, PodSpec, PodStatus};
 use rollscope_api::validation;
 use rollscope_api::value::Value;
@@ -22,6 +22,9 @@ use std::sync::Arc;
 
 /// The number of generated names to try before AlreadyExists is returned. Models `maxNameGenerationCreateAttempts`.
 const NAME_ATTEMPTS: usize = 8;
+
+/// The characters of generated names, in the order in which names are sorted.
+const SORTED_ALPHANUMS: &[u8; 27] = b"2456789bcdfghjklmnpqrstvwxz";
 
 /// The Pod specs that were prepared last. Pods of one template share one prepared spec.
 #[derive(Clone, Debug, Default)]
@@ -59,9 +62,9 @@ impl PreparedSpecs {
 
 impl Cluster {
     /// Fails as [`create_pod_object`] does.
-    pub(crate) fn create_pod(&mut self, by: Controller, pod: Pod) -> Result<Arc<Pod>, SyncError> {
+    pub(crate) fn create_pod(&mut self, by: Controller, pod: &Pod) -> Result<Arc<Pod>, SyncError> {
         self.begin_write(by)?;
-        Ok(create_pod_object(self, &pod)?)
+        Ok(create_pod_object(self, pod)?)
     }
 
     /// Deletes a Pod after the grace period in its spec. Fails with NotFound.
@@ -72,9 +75,8 @@ impl Cluster {
     }
 
     /// Binds a Pod to a node. Models `BindingREST.assignPod`.
-    pub(crate) fn assign_pod(&mut self, key: Key, node: EcoString) {
-        let Some(old) = self.store.pod(&key) else { return };
-        let mut pod = Pod::clone(old);
+    pub(crate) fn assign_pod(&mut self, stored: &Pod, node: EcoString) {
+        let mut pod = stored.clone();
         pod.node_name = node;
         pod.status.conditions.push(PodCondition {
             kind: "PodScheduled",
@@ -84,7 +86,7 @@ impl Cluster {
             reason: "",
             message: EcoString::new(),
         });
-        self.commit(Resource::Pods, key, Some(Object::Pod(Arc::new(pod))));
+        self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Arc::new(pod))));
     }
 
     /// Updates a Pod's status as its kubelet does, unless nothing changes.
@@ -93,7 +95,7 @@ impl Cluster {
         let mut new = Pod::clone(old);
         new.status.observed_generation = new.metadata.generation;
         change(&mut new);
-        if new != **old {
+        if new.status != old.status {
             self.commit(Resource::Pods, key, Some(Object::Pod(Arc::new(new))));
         }
     }
@@ -151,16 +153,13 @@ pub(crate) fn admit_pod(cluster: &mut Cluster, mut pod: Pod) -> Result<Pod, ApiE
 /// Appends five characters to the base, which is shortened if needed. They count up, so that names sort in order of
 /// creation.
 fn generate_name(base: &str, number: u64) -> EcoString {
-    // Digits come before letters, as they do when names are sorted.
-    let mut alphabet = *ALPHANUMS;
-    alphabet.sort_unstable();
     let mut suffix = [0; RANDOM_SUFFIX_LENGTH];
     let mut rest = number;
     for index in suffix.iter_mut().rev() {
-        *index = alphabet[(rest % alphabet.len() as u64) as usize];
-        rest /= alphabet.len() as u64;
+        *index = SORTED_ALPHANUMS[(rest % SORTED_ALPHANUMS.len() as u64) as usize];
+        rest /= SORTED_ALPHANUMS.len() as u64;
     }
-    generated_name_base(base).chars().chain(suffix.map(char::from)).collect()
+    [generated_name_base(base), str::from_utf8(&suffix).expect("the characters are ASCII")].concat().into()
 }
 
 /// Adds the tolerations that keep a Pod on a failed node for five minutes, unless it has its own. Models
@@ -243,7 +242,7 @@ pub(crate) fn disrupt_pod(cluster: &mut Cluster, key: &str, disruption: Disrupti
         message: message.into(),
     };
     match index {
-        Some(i) => pod.status.conditions[i] = condition,
+        Some(i) => pod.status.conditions.make_mut()[i] = condition,
         None => pod.status.conditions.push(condition),
     }
     cluster.replace_object(Resource::Pods, &Object::Pod(old), Object::Pod(Arc::new(pod)));

@@ -58,9 +58,11 @@ impl Store {
 
     /// Lists objects of one namespace in order of name.
     pub fn list_in(&self, resource: Resource, namespace: &str) -> impl Iterator<Item = &Object> {
-        let prefix = format!("{namespace}/");
-        let from: Key = prefix.as_str().into();
-        self.tables[resource as usize].range(from..).take_while(move |(key, _)| key.starts_with(&prefix)).map(|(_, object)| object)
+        let prefix = Key::from(namespace) + "/";
+        self.tables[resource as usize]
+            .range(prefix.clone()..)
+            .take_while(move |(key, _)| key.starts_with(prefix.as_str()))
+            .map(|(_, object)| object)
     }
 
     pub fn deployment(&self, key: &str) -> Option<&Arc<Deployment>> {
@@ -101,7 +103,7 @@ impl Store {
 
     /// Creates or updates an object, or deletes it if `new` is `None`.
     ///
-    /// Assigns the UID of a new object and the resource version of every object written. The `old` object of a deletion has
+    /// Assigns the UID and key of a new object and the resource version of every object written. The `old` object of a deletion has
     /// the version of the deletion, as in watches.
     pub(super) fn commit(&mut self, resource: Resource, key: Key, new: Option<Object>) -> Change {
         let table = &mut self.tables[resource as usize];
@@ -118,7 +120,8 @@ impl Store {
             Entry::Occupied(mut entry) => Some(entry.insert(new.clone())),
             Entry::Vacant(entry) => {
                 self.created += 1;
-                new.metadata_mut().uid = Uid(self.created);
+                let metadata = new.metadata_mut();
+                (metadata.uid, metadata.stored_key) = (Uid(self.created), key.clone());
                 entry.insert(new.clone());
                 None
             }

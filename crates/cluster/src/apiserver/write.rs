@@ -283,6 +283,7 @@ fn keep_system_fields(new: &mut ObjectMeta, old: &ObjectMeta) {
     new.uid = old.uid;
     new.resource_version = old.resource_version;
     new.generation = old.generation;
+    new.stored_key = old.stored_key.clone();
     new.idle_scalings = old.idle_scalings;
     (new.creation_timestamp, new.creation_nanos) = (old.creation_timestamp, old.creation_nanos);
     new.deletion_timestamp = old.deletion_timestamp;

@@ -7,7 +7,7 @@ use crate::apiserver::store::{Change, Key};
 use crate::object::Object;
 use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
-use rollscope_api::meta::{Labels, Uid};
+use rollscope_api::meta::{Labels, Uid, no_labels};
 use rollscope_api::pod::{Pod, PodPhase};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
@@ -115,7 +115,7 @@ impl PodIndex {
 
     /// Returns the groups of a controller. UID 0 stands for Pods without a controller, in all namespaces.
     pub fn groups_of(&self, controller: Uid) -> impl Iterator<Item = (&GroupKey, &PodGroup)> {
-        let first = GroupKey { controller, namespace: EcoString::new(), labels: Arc::default() };
+        let first = GroupKey { controller, namespace: EcoString::new(), labels: no_labels() };
         self.groups.range(first..).take_while(move |(key, _)| key.controller == controller)
     }
 

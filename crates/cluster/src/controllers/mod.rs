@@ -23,7 +23,7 @@ mod workqueue;
 
 pub use sync_error::SyncError;
 
-use crate::apiserver::store::Change;
+use crate::apiserver::store::{Change, Key};
 use crate::cluster::Cluster;
 use crate::object::Resource;
 
@@ -46,7 +46,7 @@ pub(crate) struct ControllerInfo {
     /// Handles a change that its caches already contain: adds the keys that it concerns to the queue.
     pub(crate) on_change: fn(&mut Cluster, &Change),
     /// Syncs a key from the queue. If that fails, adds the key again.
-    pub(crate) sync: fn(&mut Cluster, &str),
+    pub(crate) sync: fn(&mut Cluster, &Key),
 }
 
 /// All controllers that sync keys, in the order in which they run within an instant.

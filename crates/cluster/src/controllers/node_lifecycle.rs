@@ -285,7 +285,7 @@ impl Cluster {
     fn mark_pods_not_ready(&mut self, pods: &[Arc<Pod>]) {
         for old in pods {
             let mut pod = Pod::clone(old);
-            let Some(ready) = pod.status.conditions.iter_mut().find(|c| c.kind == "Ready" && c.status) else { continue };
+            let Some(ready) = pod.status.conditions.make_mut().iter_mut().find(|c| c.kind == "Ready" && c.status) else { continue };
             ready.status = false;
             ready.last_transition_time = Some(self.now.api());
             pod.status.round_times();

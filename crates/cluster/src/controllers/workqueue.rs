@@ -20,27 +20,25 @@ pub struct WorkQueue {
 
 impl WorkQueue {
     /// Adds a key, unless it is already waiting.
-    pub fn add(&mut self, key: &str) {
-        if !self.waiting.contains(key) {
-            self.waiting.insert(key.into());
-        }
+    pub fn add(&mut self, key: &Key) {
+        self.waiting.insert(key.clone());
     }
 
     /// Adds a key after a delay. If it is delayed already, the earlier time counts. Models `AddAfter`.
-    pub fn add_after(&mut self, key: &str, now: SimTime, delay: Duration) {
+    pub fn add_after(&mut self, key: &Key, now: SimTime, delay: Duration) {
         if delay.is_zero() {
             self.add(key);
             return;
         }
         let due = now + delay;
-        let entry = self.delayed.entry(key.into()).or_insert(due);
+        let entry = self.delayed.entry(key.clone()).or_insert(due);
         *entry = due.min(*entry);
     }
 
     /// Adds a key after 5 ms, 10 ms, 20 ms, … up to 1000 s, doubling with each failure. Returns the delay. Models
     /// `AddRateLimited` with `ItemExponentialFailureRateLimiter`.
-    pub fn add_rate_limited(&mut self, key: &str, now: SimTime) -> Duration {
-        let failures = self.failures.entry(key.into()).or_insert(0);
+    pub fn add_rate_limited(&mut self, key: &Key, now: SimTime) -> Duration {
+        let failures = self.failures.entry(key.clone()).or_insert(0);
         let delay = BASE_DELAY.saturating_mul(1u32.checked_shl(*failures).unwrap_or(u32::MAX)).min(MAX_DELAY);
         *failures += 1;
         self.add_after(key, now, delay);

@@ -26,22 +26,19 @@ impl Cluster {
 
     fn bind_pod(&mut self, uid: Uid) {
         let Some(state) = self.nodes.pods.get(&uid) else { return };
-        let key = state.key.clone();
-        let Some(pod) = self.store.pod(&key).cloned() else { return };
+        let Some(pod) = self.store.pod(&state.key).cloned() else { return };
         let node: EcoString = if pod.node_name.is_empty() {
             let Some(name) = self.next_node(&pod) else {
                 self.nodes.unschedulable_pods.push(uid);
                 return;
             };
             self.nodes.last_used_node = name.clone();
-            self.assign_pod(key, name.clone());
+            self.assign_pod(&pod, name.clone());
             name
         } else {
             pod.node_name.clone()
         };
-        if let Some(state) = self.nodes.pods.get_mut(&uid) {
-            state.node = node.clone();
-        }
+        self.pod_state(uid).node = node.clone();
         if !self.nodes.is_down(&node) {
             self.accept(uid);
         }

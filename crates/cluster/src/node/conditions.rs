@@ -32,7 +32,7 @@ pub(super) fn set_plain(pod: &mut Pod, kind: &'static str, status: bool, now: Ti
 /// Adds or replaces a condition. Keeps the time of the last transition if the status stays the same.
 fn put(pod: &mut Pod, mut condition: PodCondition) {
     let conditions = &mut pod.status.conditions;
-    if let Some(old) = conditions.iter_mut().find(|c| c.kind == condition.kind) {
+    if let Some(old) = conditions.make_mut().iter_mut().find(|c| c.kind == condition.kind) {
         if old.status == condition.status {
             condition.last_transition_time = old.last_transition_time;
         }

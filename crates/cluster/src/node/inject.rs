@@ -70,7 +70,7 @@ impl Cluster {
 
     fn inject_pods(&mut self, pods: &[Uid], action: PodAction) {
         for &uid in pods {
-            let Some(state) = self.nodes.pods.get_mut(&uid) else { continue };
+            let Some(state) = self.nodes.pods.get_mut(&uid).map(Arc::make_mut) else { continue };
             let key = state.key.clone();
             match action {
                 PodAction::Crash => {

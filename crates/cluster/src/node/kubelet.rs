@@ -145,8 +145,7 @@ impl Cluster {
         let mut pods: Vec<Uid> = self.nodes.pods.iter().filter(|(_, pod)| &*pod.node == name).map(|(&uid, _)| uid).collect();
         pods.sort_by_key(|uid| self.nodes.pods[uid].number);
         for &uid in &pods {
-            let remaining_termination = self.nodes.pods.get_mut(&uid).and_then(|pod| pod.remaining_termination.take());
-            if let Some(wait) = remaining_termination {
+            if let Some(wait) = self.pod_state(uid).remaining_termination.take() {
                 self.nodes.schedule(uid, now + wait, NodeEventKind::Remove);
             }
         }

@@ -49,7 +49,7 @@ impl Cluster {
     }
 
     pub(super) fn pod_state(&mut self, uid: Uid) -> &mut PodState {
-        self.nodes.pods.get_mut(&uid).expect("events of deleted Pods are void")
+        Arc::make_mut(self.nodes.pods.get_mut(&uid).expect("events of deleted Pods are void"))
     }
 
     /// Gives the Pod's containers the current behaviour of their image.
@@ -124,7 +124,7 @@ impl Cluster {
         self.write_pod_status(uid, |pod| {
             pod.status.phase = PodPhase::Running;
             set_plain(pod, "PodReadyToStartContainers", true, now.api());
-            for c in &mut pod.status.container_statuses {
+            for c in pod.status.container_statuses.make_mut() {
                 if let ContainerState::Terminated(ended) = &c.state {
                     c.last_termination = Some(ended.clone());
                 }
@@ -142,7 +142,7 @@ impl Cluster {
     pub(super) fn set_pod_ready(&mut self, uid: Uid, ready: bool) {
         let now = self.now.api();
         self.write_pod_status(uid, |pod| {
-            pod.status.container_statuses.iter_mut().for_each(|c| c.ready = ready);
+            pod.status.container_statuses.make_mut().iter_mut().for_each(|c| c.ready = ready);
             set_ready(pod, ready, now);
         });
     }
@@ -159,7 +159,7 @@ impl Cluster {
         state.back_off = next_back_off(wait);
         self.write_pod_status(uid, |pod| {
             let place = format!("pod={}_{}({})", pod.metadata.name, pod.metadata.namespace, pod.metadata.uid);
-            for c in &mut pod.status.container_statuses {
+            for c in pod.status.container_statuses.make_mut() {
                 (c.started, c.ready) = (false, false);
                 let ended = Terminated {
                     exit_code: 1,
@@ -204,7 +204,7 @@ impl Cluster {
 
     fn wait_for_image(&mut self, uid: Uid, reason: &'static str) {
         self.write_pod_status(uid, |pod| {
-            for c in &mut pod.status.container_statuses {
+            for c in pod.status.container_statuses.make_mut() {
                 let message = match reason {
                     "ErrImagePull" => eco_format!("failed to pull and unpack image {:?}: not found", c.image),
                     "ImagePullBackOff" => eco_format!("Back-off pulling image {:?}", c.image),

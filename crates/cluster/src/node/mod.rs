@@ -33,7 +33,8 @@ pub(crate) struct NodeModel {
     images: BTreeMap<String, Arc<ImageBehaviour>>,
     main_container: MainContainer,
     heartbeats: bool,
-    pods: BTreeMap<Uid, PodState>,
+    /// Shared between clones of the cluster, like the Pods themselves.
+    pods: BTreeMap<Uid, Arc<PodState>>,
     /// Pods that have not been tried yet.
     new_pods: Vec<Uid>,
     /// Pods that no node could take.
@@ -42,7 +43,7 @@ pub(crate) struct NodeModel {
     in_turn: Vec<Arc<Node>>,
     nodes_changed: bool,
     pods_created: u64,
-    pods_created_by_image: BTreeMap<String, u64>,
+    pods_created_by_image: BTreeMap<EcoString, u64>,
     last_used_node: EcoString,
     events: TimerQueue<NodeEvent>,
     kubelets: BTreeMap<String, Kubelet>,
@@ -190,7 +191,7 @@ impl NodeModel {
     /// Registers a Pod that was just created.
     fn register(&mut self, key: &Key, pod: &Pod) {
         let image_name: EcoString = self.main_container.image_of_pod(pod).into();
-        let seen = self.pods_created_by_image.entry(image_name.to_string()).or_insert(0);
+        let seen = self.pods_created_by_image.entry(image_name.clone()).or_insert(0);
         let state = PodState {
             key: key.clone(),
             number: self.pods_created,
@@ -209,13 +210,13 @@ impl NodeModel {
         };
         *seen += 1;
         self.pods_created += 1;
-        self.pods.insert(pod.metadata.uid, state);
+        self.pods.insert(pod.metadata.uid, Arc::new(state));
         self.new_pods.push(pod.metadata.uid);
     }
 
     /// Voids all events of a bound Pod that is being deleted, and schedules its removal.
     fn begin_termination(&mut self, pod: &Pod, now: SimTime) {
-        let Some(state) = self.pods.get_mut(&pod.metadata.uid) else { return };
+        let Some(state) = self.pods.get_mut(&pod.metadata.uid).map(Arc::make_mut) else { return };
         let grace = pod.metadata.deletion_grace_period_seconds.and_then(|seconds| u64::try_from(seconds).ok());
         let wait = grace.map_or(state.image.terminate, |seconds| state.image.terminate.min(Duration::from_secs(seconds)));
         state.terminating = true;

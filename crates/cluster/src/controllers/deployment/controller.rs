@@ -3,6 +3,7 @@
 
 use super::decision::DeploymentDecision;
 use super::{claim, record_decision, record_event, recreate, rollback, rolling, sync};
+use crate::apiserver::store::Key;
 use crate::cluster::Cluster;
 use crate::controllers::{Controller, SyncError};
 use crate::trace::Rule;
@@ -12,13 +13,13 @@ use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 const MAX_RETRIES: u32 = 15;
 
 /// Models `processNextWorkItem`.
-pub(crate) fn process_next_work_item(cluster: &mut Cluster, key: &str) {
+pub(crate) fn process_next_work_item(cluster: &mut Cluster, key: &Key) {
     let result = sync_deployment(cluster, key);
     handle_err(cluster, result, key);
 }
 
 /// Models `handleErr`.
-fn handle_err(cluster: &mut Cluster, result: Result<(), SyncError>, key: &str) {
+fn handle_err(cluster: &mut Cluster, result: Result<(), SyncError>, key: &Key) {
     let error = match result {
         // The process no longer exists.
         Err(SyncError::Crashed) => return,
@@ -39,7 +40,7 @@ fn handle_err(cluster: &mut Cluster, result: Result<(), SyncError>, key: &str) {
 }
 
 /// Takes the next step towards the Deployment's spec. Models `syncDeployment`.
-fn sync_deployment(cluster: &mut Cluster, key: &str) -> Result<(), SyncError> {
+fn sync_deployment(cluster: &mut Cluster, key: &Key) -> Result<(), SyncError> {
     let Some(deployment) = cluster.controller(Controller::Deployment).caches.deployments.get(key) else { return Ok(()) };
     // The cache owns its object, so this is a copy. It keeps its resourceVersion through all writes of the sync, as
     // upstream's does.

@@ -1,7 +1,7 @@
 //! The event handlers of pkg/controller/deployment/deployment_controller.go, which add Deployments to the queue. Leaves out
 //! resyncs, which change nothing, and deletions that a watch missed.
 
-use crate::apiserver::store::{Change, Store, key};
+use crate::apiserver::store::{Change, Store};
 use crate::cluster::Cluster;
 use crate::controllers::Controller;
 use crate::controllers::caches::Caches;
@@ -88,10 +88,7 @@ fn list_replica_sets<'a>(store: &'a Store, deployment: &Deployment) -> impl Iter
 fn get_deployment_for_pod(caches: &Caches, pod: &Pod) -> Option<Arc<Deployment>> {
     let namespace = &pod.metadata.namespace;
     let controller_ref = pod.metadata.controller_of().filter(|owner| owner.kind == "ReplicaSet")?;
-    let rs = caches.replica_sets.get(&key(namespace, &controller_ref.name))?;
-    if rs.metadata.uid != controller_ref.uid {
-        return None;
-    }
+    let rs = caches.replica_sets.values().find(|rs| controller_ref.refers_to(namespace, &rs.metadata))?;
     resolve_controller_ref(caches, namespace, rs.metadata.controller_of()?)
 }
 
@@ -100,8 +97,7 @@ fn resolve_controller_ref(caches: &Caches, namespace: &str, controller_ref: &Own
     if controller_ref.kind != "Deployment" {
         return None;
     }
-    let deployment = caches.deployments.get(&key(namespace, &controller_ref.name))?;
-    (deployment.metadata.uid == controller_ref.uid).then(|| deployment.clone())
+    caches.deployments.values().find(|d| controller_ref.refers_to(namespace, &d.metadata)).cloned()
 }
 
 fn enqueue_controller(state: &mut ControllerState, namespace: &str, controller_ref: &OwnerReference) {

@@ -54,12 +54,9 @@ fn estimate_progress(
     if was_complete && new_status.replicas == new_status.updated_replicas {
         return None;
     }
-    let subject = match replica_sets.new_name() {
-        Some(name) => format!("ReplicaSet {}", quote(name)),
-        None => format!("Deployment {}", quote(&d.metadata.name)),
-    };
+    let (kind, name) = replica_sets.new_name().map_or(("Deployment", d.metadata.name.as_str()), |name| ("ReplicaSet", name));
     let condition = |status: &str, reason: &str, predicate: &str| {
-        new_deployment_condition(PROGRESSING, status, reason, format!("{subject} {predicate}"), now.api())
+        new_deployment_condition(PROGRESSING, status, reason, &[kind, &quote(name), predicate].join(" "), now.api())
     };
     if deployment_complete(d, new_status) {
         set_deployment_condition(new_status, condition("True", NEW_RS_AVAILABLE_REASON, "has successfully progressed."));
@@ -92,7 +89,7 @@ fn progress(status: &DeploymentStatus) -> Progress {
     }
 }
 
-/// Returns the conditions ReplicaFailure of the new ReplicaSet. If there are none, returns those of all ReplicaSets. Models
+/// Returns the conditions ReplicaFailure of the new ReplicaSet. If there are none, returns those of the old ones. Models
 /// `getReplicaFailures`.
 fn get_replica_failures(replica_sets: &ReplicaSets) -> Vec<DeploymentCondition> {
     let failures = |conditions: &[rollscope_api::replica_set::ReplicaSetCondition]| -> Vec<DeploymentCondition> {
@@ -102,7 +99,7 @@ fn get_replica_failures(replica_sets: &ReplicaSets) -> Vec<DeploymentCondition> 
     if !of_new.is_empty() {
         return of_new;
     }
-    replica_sets.all().iter().flat_map(|rs| failures(&rs.status.conditions)).collect()
+    replica_sets.old.iter().flat_map(|rs| failures(&rs.status.conditions)).collect()
 }
 
 /// Adds a Deployment without progress to the queue 1 s after its deadline, or after a back-off if the deadline is less than

@@ -123,13 +123,13 @@ fn plan_proportional_scaling(d: &Deployment, all_rss: &[Arc<ReplicaSet>]) -> Sca
 /// annotations alone. The pure half of `scaleReplicaSet`.
 pub fn scaled_replica_set(rs: &ReplicaSet, new_scale: i32, d: &Deployment, force_update: bool) -> Option<ReplicaSet> {
     let desired = d.spec.replicas;
-    let max = desired.wrapping_add(max_surge(d));
-    if rs.spec.replicas == new_scale && !(force_update && replicas_annotations_need_update(rs, desired, max)) {
+    let max = || desired.wrapping_add(max_surge(d));
+    if rs.spec.replicas == new_scale && !(force_update && replicas_annotations_need_update(rs, desired, max())) {
         return None;
     }
     let mut scaled = rs.clone();
     scaled.spec.replicas = new_scale;
-    set_replicas_annotations(&mut scaled, desired, max);
+    set_replicas_annotations(&mut scaled, desired, max());
     Some(scaled)
 }
 

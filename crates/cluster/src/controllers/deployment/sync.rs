@@ -20,6 +20,7 @@ use rollscope_api::go_text::quote;
 use rollscope_api::labels::LabelSelector;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::generate_replica_set_name;
+use rollscope_api::pod::PodTemplateSpec;
 use rollscope_api::pod_template_hash::compute_hash_of_parts;
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
 use rollscope_api::time::Time;
@@ -58,7 +59,7 @@ pub(super) fn check_paused_conditions(cluster: &mut Cluster, d: &mut Deployment)
         true => (PAUSED_DEPLOY_REASON, "Deployment is paused"),
         false => (RESUMED_DEPLOY_REASON, "Deployment is resumed"),
     };
-    let condition = new_deployment_condition(PROGRESSING, "Unknown", reason, message.to_string(), cluster.now().api());
+    let condition = new_deployment_condition(PROGRESSING, "Unknown", reason, message, cluster.now().api());
     set_deployment_condition(&mut d.status, condition);
     record_decision(cluster, d, "checkPausedConditions", DeploymentDecision::DeadlineSuspended { paused: d.spec.paused });
     cluster.update_deployment_status(Controller::Deployment, d).map(drop)
@@ -71,8 +72,9 @@ pub(super) fn get_all_replica_sets_and_sync_revision(
     rs_list: &[Arc<ReplicaSet>],
     create_if_not_existed: bool,
 ) -> Result<ReplicaSets, SyncError> {
-    let old = find_old_replica_sets(d, rs_list);
-    let new = get_new_replica_set(cluster, d, rs_list, &old, create_if_not_existed)?;
+    let existing = find_new_replica_set(d, rs_list);
+    let old = find_old_replica_sets(existing.as_deref(), rs_list);
+    let new = get_new_replica_set(cluster, d, existing, &old, create_if_not_existed)?;
     Ok(ReplicaSets { new, old })
 }
 
@@ -81,11 +83,11 @@ pub(super) fn get_all_replica_sets_and_sync_revision(
 fn get_new_replica_set(
     cluster: &mut Cluster,
     d: &mut Deployment,
-    rs_list: &[Arc<ReplicaSet>],
+    existing: Option<Arc<ReplicaSet>>,
     old_rss: &[Arc<ReplicaSet>],
     create_if_not_existed: bool,
 ) -> Result<Option<Arc<ReplicaSet>>, SyncError> {
-    match find_new_replica_set(d, rs_list) {
+    match existing {
         Some(existing) => update_existing_new_replica_set(cluster, d, &existing, old_rss).map(Some),
         None if create_if_not_existed => create_new_replica_set(cluster, d, old_rss).map(Some),
         None => Ok(None),
@@ -185,7 +187,7 @@ fn create_new_replica_set(cluster: &mut Cluster, d: &mut Deployment, old_rss: &[
 /// Returns a new ReplicaSet for the Deployment's template. Its name contains the hash of the template, so no second one can
 /// be created.
 fn new_replica_set(d: &Deployment, hash: &str, replicas: i32, revision: i64) -> ReplicaSet {
-    let mut template = d.spec.template.clone();
+    let mut template = PodTemplateSpec::clone(&d.spec.template);
     template.metadata.labels = Arc::new(with_pod_template_hash(&template.metadata.labels, hash));
     let match_labels = with_pod_template_hash(&d.spec.selector.match_labels, hash);
     let selector = Arc::new(LabelSelector { match_labels, ..LabelSelector::clone(&d.spec.selector) });
@@ -197,7 +199,7 @@ fn new_replica_set(d: &Deployment, hash: &str, replicas: i32, revision: i64) -> 
             owner_references: eco_vec![new_controller_ref(d)],
             ..ObjectMeta::default()
         },
-        spec: ReplicaSetSpec { replicas, min_ready_seconds: d.spec.min_ready_seconds, selector, template },
+        spec: ReplicaSetSpec { replicas, min_ready_seconds: d.spec.min_ready_seconds, selector, template: Arc::new(template) },
         status: ReplicaSetStatus::default(),
     };
     set_new_replica_set_annotations(d, &mut rs, &revision.to_string(), false, MAX_REV_HISTORY_LENGTH_IN_CHARS);
@@ -238,7 +240,7 @@ fn report_failed_creation(cluster: &mut Cluster, d: &mut Deployment, name: &str,
 }
 
 fn set_progressing(d: &mut Deployment, status: &str, reason: &str, message: String, now: Time) {
-    set_deployment_condition(&mut d.status, new_deployment_condition(PROGRESSING, status, reason, message, now));
+    set_deployment_condition(&mut d.status, new_deployment_condition(PROGRESSING, status, reason, &message, now));
 }
 
 /// Deletes old ReplicaSets that exceed revisionHistoryLimit and are not in use. Models `cleanupDeployment`.
@@ -342,7 +344,9 @@ pub fn calculate_status(replica_sets: &ReplicaSets, deployment: &Deployment, now
     } else {
         ("False", MINIMUM_REPLICAS_UNAVAILABLE, "Deployment does not have minimum availability.")
     };
-    set_deployment_condition(&mut status, new_deployment_condition(AVAILABLE, value, reason, message.to_string(), now));
+    if get_deployment_condition(&status, AVAILABLE).is_none_or(|current| current.status != value || current.reason != reason) {
+        set_deployment_condition(&mut status, new_deployment_condition(AVAILABLE, value, reason, message, now));
+    }
     status
 }
 

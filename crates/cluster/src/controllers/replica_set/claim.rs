@@ -12,11 +12,10 @@ use crate::controllers::caches::{GroupKey, PodGroup, PodIndex};
 use crate::object::Resource;
 use crate::trace::Rule;
 use ecow::EcoString;
-use rollscope_api::meta::{OwnerReference, Uid};
+use rollscope_api::meta::{Labels, OwnerReference, Uid};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The counts of a ReplicaSet's Pods, before the sync creates or deletes any.
@@ -25,8 +24,8 @@ pub(super) struct ClaimedPods {
     pub(super) active: i32,
     /// Active Pods with all labels of the template.
     pub(super) fully_labeled: i32,
-    /// The number of active Pods that are Ready, by the time of the transition.
-    pub(super) ready_since: BTreeMap<Time, i32>,
+    /// The number of active Pods that are Ready, by the time of the transition. A time may occur more than once.
+    pub(super) ready_since: Vec<(Time, i32)>,
     pub(super) terminating: i32,
     /// The active Pods that this sync adopted, as they were cached, in order of creation. They are included in the counts.
     adopted: Vec<Arc<Pod>>,
@@ -34,7 +33,7 @@ pub(super) struct ClaimedPods {
 
 impl ClaimedPods {
     pub(super) fn ready(&self) -> i32 {
-        self.ready_since.values().sum()
+        self.ready_since.iter().map(|(_, count)| count).sum()
     }
 
     /// Returns the active Pods in upstream's order: first those that the ReplicaSet owned before, then adopted ones.
@@ -63,9 +62,7 @@ impl ClaimedPods {
         if has_template_labels(rs, &key.labels) {
             self.fully_labeled += group.active;
         }
-        for (&since, &count) in &group.ready_since {
-            *self.ready_since.entry(since).or_insert(0) += count;
-        }
+        self.ready_since.extend(group.ready_since.iter().map(|(&since, &count)| (since, count)));
     }
 
     fn count_adopted(&mut self, rs: &ReplicaSet, pod: Arc<Pod>) {
@@ -74,7 +71,7 @@ impl ClaimedPods {
             self.fully_labeled += 1;
         }
         if pod.is_ready() {
-            *self.ready_since.entry(pod.ready_since().unwrap_or_default()).or_insert(0) += 1;
+            self.ready_since.push((pod.ready_since().unwrap_or_default(), 1));
         }
         self.adopted.push(pod);
     }
@@ -84,12 +81,14 @@ impl ClaimedPods {
 pub(super) fn claim_pods(cluster: &mut Cluster, rs: &ReplicaSet) -> Result<ClaimedPods, SyncError> {
     let mut claimed = ClaimedPods::default();
     let cached = &cluster.controller(Controller::ReplicaSet).caches.pods;
-    let (own, foreign): (Vec<_>, Vec<_>) = cached.groups_of(rs.metadata.uid).partition(|(key, _)| selects(rs, key));
-    own.iter().for_each(|(key, group)| claimed.count_group(rs, key, group));
+    let mut foreign = Vec::new();
+    for (key, group) in cached.groups_of(rs.metadata.uid) {
+        if selects(rs, key) { claimed.count_group(rs, key, group) } else { foreign.push(group) }
+    }
     if rs.metadata.deletion_timestamp.is_some() {
         return Ok(claimed);
     }
-    let to_release = active_in_order(foreign.into_iter().map(|(_, group)| group));
+    let to_release = active_in_order(foreign.into_iter());
     let ownerless = cached.groups_of(Uid::default()).filter(|(key, _)| *key.namespace == *rs.metadata.namespace && selects(rs, key));
     let mut to_adopt = active_in_order(ownerless.map(|(_, group)| group));
     // Owner references made by users may have UID 0, too.
@@ -173,8 +172,9 @@ fn selects(rs: &ReplicaSet, key: &GroupKey) -> bool {
     rs.spec.selector.matches(&key.labels)
 }
 
-fn has_template_labels(rs: &ReplicaSet, labels: &rollscope_api::meta::Labels) -> bool {
-    rs.spec.template.metadata.labels.iter().all(|(key, value)| labels.get(key) == Some(value))
+fn has_template_labels(rs: &ReplicaSet, labels: &Arc<Labels>) -> bool {
+    let of_template = &rs.spec.template.metadata.labels;
+    Arc::ptr_eq(of_template, labels) || of_template.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
 /// Returns the active Pods of several groups in order of creation.

@@ -23,20 +23,20 @@ pub struct WrittenVersions {
 
 impl WrittenVersions {
     /// Records the write of a Pod that belongs to a ReplicaSet.
-    pub(super) fn wrote_pod(&mut self, key: &str, owner: Uid, version: u64) {
+    pub(super) fn wrote_pod(&mut self, key: &Key, owner: Uid, version: u64) {
         let versions = self.versions_of(key, owner);
         versions.pods = versions.pods.max(version);
     }
 
     /// Records the write of a ReplicaSet.
-    pub(super) fn wrote_replica_set(&mut self, key: &str, owner: Uid, version: u64) {
+    pub(super) fn wrote_replica_set(&mut self, key: &Key, owner: Uid, version: u64) {
         let versions = self.versions_of(key, owner);
         versions.replica_sets = versions.replica_sets.max(version);
     }
 
     /// Models `ensureWrittenRecord`.
-    fn versions_of(&mut self, key: &str, owner: Uid) -> &mut Versions {
-        let versions = self.by_key.entry(key.into()).or_default();
+    fn versions_of(&mut self, key: &Key, owner: Uid) -> &mut Versions {
+        let versions = self.by_key.entry(key.clone()).or_default();
         if versions.owner != owner {
             *versions = Versions { owner, ..Versions::default() };
         }
@@ -67,22 +67,22 @@ mod tests {
 
     #[test]
     fn a_replica_set_waits_until_the_caches_contain_all_its_writes() {
-        let (one, two) = (Uid(1), Uid(2));
+        let (web, one, two) = (Key::from("default/web"), Uid(1), Uid(2));
         let mut written = WrittenVersions::default();
         let seen = |pods_seen, replica_sets_seen| Caches { pods_seen, replica_sets_seen, ..Caches::default() };
-        assert!(written.ensure_ready("default/web", &seen(0, 0)), "nothing was written");
-        written.wrote_pod("default/web", one, 7);
-        written.wrote_pod("default/web", one, 5);
-        assert!(!written.ensure_ready("default/web", &seen(6, 9)), "the latest Pod is missing");
+        assert!(written.ensure_ready(&web, &seen(0, 0)), "nothing was written");
+        written.wrote_pod(&web, one, 7);
+        written.wrote_pod(&web, one, 5);
+        assert!(!written.ensure_ready(&web, &seen(6, 9)), "the latest Pod is missing");
         assert!(written.ensure_ready("default/api", &seen(6, 9)), "other ReplicaSets do not wait");
-        written.wrote_replica_set("default/web", one, 8);
-        assert!(!written.ensure_ready("default/web", &seen(7, 7)), "its own update is missing");
-        written.clear("default/web", Some(two));
-        assert!(!written.ensure_ready("default/web", &seen(7, 7)), "the UID belongs to another ReplicaSet");
-        assert!(written.ensure_ready("default/web", &seen(7, 8)));
-        assert!(written.ensure_ready("default/web", &seen(0, 0)), "the writes are forgotten");
-        written.wrote_pod("default/web", one, 10);
-        written.wrote_replica_set("default/web", two, 11);
-        assert!(written.ensure_ready("default/web", &seen(0, 11)), "the new one does not wait for the old one's Pods");
+        written.wrote_replica_set(&web, one, 8);
+        assert!(!written.ensure_ready(&web, &seen(7, 7)), "its own update is missing");
+        written.clear(&web, Some(two));
+        assert!(!written.ensure_ready(&web, &seen(7, 7)), "the UID belongs to another ReplicaSet");
+        assert!(written.ensure_ready(&web, &seen(7, 8)));
+        assert!(written.ensure_ready(&web, &seen(0, 0)), "the writes are forgotten");
+        written.wrote_pod(&web, one, 10);
+        written.wrote_replica_set(&web, two, 11);
+        assert!(written.ensure_ready(&web, &seen(0, 11)), "the new one does not wait for the old one's Pods");
     }
 }

@@ -4,13 +4,14 @@ use super::claim::claim_pods;
 use super::decision::ReplicaSetDecision;
 use super::manage_replicas::manage_replicas;
 use super::status::{calculate_status, next_availability_check, update_replica_set_status};
+use crate::apiserver::store::Key;
 use crate::cluster::Cluster;
 use crate::controllers::{Controller, SyncError};
 use crate::trace::Rule;
 use std::time::Duration;
 
 /// Models `processNextWorkItem`.
-pub(crate) fn process_next_work_item(cluster: &mut Cluster, key: &str) {
+pub(crate) fn process_next_work_item(cluster: &mut Cluster, key: &Key) {
     let now = cluster.now();
     match sync_replica_set(cluster, key) {
         Ok(()) => cluster.controller_mut(Controller::ReplicaSet).queue.forget(key),
@@ -21,7 +22,7 @@ pub(crate) fn process_next_work_item(cluster: &mut Cluster, key: &str) {
 }
 
 /// Claims Pods, creates or deletes some, and updates the status. Models `syncReplicaSet`.
-fn sync_replica_set(cluster: &mut Cluster, key: &str) -> Result<(), SyncError> {
+fn sync_replica_set(cluster: &mut Cluster, key: &Key) -> Result<(), SyncError> {
     let now = cluster.now();
     let state = cluster.controller_mut(Controller::ReplicaSet);
     if !state.written.ensure_ready(key, &state.caches) {

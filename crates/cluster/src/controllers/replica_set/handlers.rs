@@ -1,7 +1,6 @@
 //! The event handlers of replica_set.go, which add ReplicaSets to the queue and lower their expectations.
 
-use crate::apiserver::store::Key;
-use crate::apiserver::store::{Change, key};
+use crate::apiserver::store::{Change, Key};
 use crate::cluster::Cluster;
 use crate::controllers::Controller;
 use crate::controllers::state::ControllerState;
@@ -104,8 +103,7 @@ fn resolve_controller_ref(state: &ControllerState, namespace: &str, owner: &Owne
     if owner.kind != "ReplicaSet" {
         return None;
     }
-    let rs = state.caches.replica_sets.get(&key(namespace, &owner.name))?;
-    (rs.metadata.uid == owner.uid).then(|| rs.clone())
+    state.caches.replica_sets.values().find(|rs| owner.refers_to(namespace, &rs.metadata)).cloned()
 }
 
 /// Adds all ReplicaSets that could adopt a Pod. Models `getPodReplicaSets`.

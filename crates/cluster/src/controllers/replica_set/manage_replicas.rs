@@ -37,7 +37,8 @@ fn create_missing_pods(cluster: &mut Cluster, rs: &ReplicaSet, pods: &ClaimedPod
     let key = rs.metadata.key();
     let now = cluster.now();
     cluster.controller_mut(Controller::ReplicaSet).expectations.expect_creations(&key, i64::from(diff), now);
-    let batches = slow_start_batch(diff, SLOW_START_INITIAL_BATCH_SIZE, || create_pod(cluster, rs));
+    let pod = pod_from_template(rs);
+    let batches = slow_start_batch(diff, SLOW_START_INITIAL_BATCH_SIZE, || create_pod(cluster, rs, &pod));
     // Pods that were not created will not be delivered.
     for _ in batches.successes..diff {
         cluster.controller_mut(Controller::ReplicaSet).expectations.creation_observed(&key);
@@ -51,7 +52,7 @@ fn create_missing_pods(cluster: &mut Cluster, rs: &ReplicaSet, pods: &ClaimedPod
 /// Records why a request was refused and returns the error.
 fn report_refusal(
     cluster: &mut Cluster,
-    key: &str,
+    key: &Key,
     function: &'static str,
     failure: Option<SyncError>,
     decision: impl FnOnce(String) -> ReplicaSetDecision,
@@ -64,9 +65,8 @@ fn report_refusal(
 }
 
 /// Creates a Pod and records an Event. Models `RealPodControl.createPods`.
-fn create_pod(cluster: &mut Cluster, rs: &ReplicaSet) -> Result<(), SyncError> {
+fn create_pod(cluster: &mut Cluster, rs: &ReplicaSet, pod: &Pod) -> Result<(), SyncError> {
     let by = Controller::ReplicaSet;
-    let pod = pod_from_template(rs);
     if pod.metadata.labels.is_empty() {
         return Err(SyncError::Other("unable to create pods, no labels".to_string()));
     }

@@ -67,18 +67,6 @@ pub fn sort_for_deletion(candidates: &mut [Candidate], count: usize, now: SimTim
     go_sort::sort_first(candidates, count, |a, b| less(a, b, now).is_some());
 }
 
-/// Returns whether [`less`] is certain to have no cycles among these Pods, so that any sort gives the same result.
-///
-/// Pods that became Ready in the same second are compared by restarts and age, but those a few seconds apart by UID. A cycle needs
-/// both comparisons, and they must disagree.
-pub(super) fn is_transitive(candidates: &[Candidate], now: SimTime) -> bool {
-    let mut ready = candidates.iter().filter(|candidate| candidate.ready);
-    let Some(first) = ready.next() else { return true };
-    let restarts_and_age = |candidate: &Candidate| (candidate.restarts, age_rank(candidate.created, now));
-    let of_first = restarts_and_age(first);
-    ready.clone().all(|other| other.ready_since == first.ready_since) || ready.all(|other| restarts_and_age(other) == of_first)
-}
-
 /// Returns the rule by which `a` is deleted before `b`, if there is one. Models `ActivePodsWithRanks.Less`.
 pub fn less(a: &Candidate, b: &Candidate, now: SimTime) -> Option<RankingRule> {
     if a.assigned != b.assigned {
@@ -126,7 +114,7 @@ fn less_by_age(
     (rank_a < rank_b).then_some(rule(rank_a, rank_b))
 }
 
-fn age_rank(since: i64, now: SimTime) -> i32 {
+pub(super) fn age_rank(since: i64, now: SimTime) -> i32 {
     log2(i64::try_from(now.0).unwrap_or(i64::MAX).saturating_sub(since))
 }
 

@@ -42,7 +42,7 @@ fn available(pods: &ClaimedPods, min_ready_seconds: i32, now: SimTime) -> i32 {
     if min_ready_seconds == 0 {
         return pods.ready();
     }
-    let since = pods.ready_since.iter().filter(|&(&since, _)| available_at(since, min_ready_seconds).is_some_and(|at| at <= now));
+    let since = pods.ready_since.iter().filter(|&&(since, _)| available_at(since, min_ready_seconds).is_some_and(|at| at <= now));
     since.map(|(_, count)| count).sum()
 }
 
@@ -56,7 +56,7 @@ fn available_at(ready_since: Time, min_ready_seconds: i32) -> Option<SimTime> {
 
 /// Returns the time until the next Pod becomes available. Models `FindMinNextPodAvailabilityCheck`.
 pub(super) fn next_availability_check(pods: &ClaimedPods, min_ready_seconds: i32, now: SimTime) -> Option<Duration> {
-    let times = pods.ready_since.keys().filter_map(|&since| available_at(since, min_ready_seconds));
+    let times = pods.ready_since.iter().filter_map(|&(since, _)| available_at(since, min_ready_seconds));
     times.filter(|at| *at > now).min().map(|at| at.since(now))
 }
 
@@ -78,13 +78,11 @@ pub(super) fn update_replica_set_status(
         available: status.available_replicas,
         terminating: status.terminating_replicas.unwrap_or(0),
     };
-    let mut new = ReplicaSet { status, ..ReplicaSet::clone(rs) };
-    let updated = match cluster.update_replica_set_status(Controller::ReplicaSet, &new) {
+    let updated = match cluster.update_replica_set_status(Controller::ReplicaSet, &rs.metadata, status.clone()) {
         Err(SyncError::Crashed) => return Err(SyncError::Crashed),
         Err(_) => {
             let fresh = cluster.get_replica_set(&rs.metadata.key())?;
-            new.metadata = fresh.metadata.clone();
-            cluster.update_replica_set_status(Controller::ReplicaSet, &new)?
+            cluster.update_replica_set_status(Controller::ReplicaSet, &fresh.metadata, status)?
         }
         Ok(updated) => updated,
     };

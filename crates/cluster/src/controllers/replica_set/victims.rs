@@ -5,7 +5,7 @@
 use super::candidates::Ranks;
 use super::claim::{ClaimedPods, owns};
 use super::decision::{RankingRule, Victim};
-use super::ranking::{Candidate, is_transitive, less, sort_for_deletion};
+use super::ranking::{Candidate, less, sort_for_deletion};
 use crate::cluster::Cluster;
 use crate::controllers::Controller;
 use crate::controllers::state::ControllerState;
@@ -21,12 +21,11 @@ pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &Clai
     }
     let ranks = rank_by_related_pods(state, rs);
     // The first Pod that stays is needed, too, to say why the one before it is deleted.
-    let mut candidates = ranks.shortlist(|group| owns(rs, group), diff + 1);
-    if pods.has_adopted() || !is_transitive(&candidates, now) {
-        // The index may lack adopted Pods. And if the order has cycles, only upstream's input gives upstream's result.
-        candidates = pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect();
-    }
-    sort_for_deletion(&mut candidates, diff + 1, now);
+    let count = diff + 1;
+    // The index may not show yet that Pods were adopted.
+    let shortlist = if pods.has_adopted() { None } else { ranks.shortlist(|group| owns(rs, group), count, now) };
+    let mut candidates = shortlist.unwrap_or_else(|| pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect());
+    sort_for_deletion(&mut candidates, count, now);
     let victim = |(candidate, because): (&Candidate, _)| Victim { pod: pods.name_of(candidate.uid, cached, rs), because };
     with_rules(&candidates, now).take(diff).map(victim).collect()
 }

@@ -52,7 +52,7 @@ fn skip_copy_annotation(key: &str) -> bool {
 fn copy_deployment_annotations_to_replica_set(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
     let mut changed = false;
     for (key, value) in &*deployment.metadata.annotations {
-        if !skip_copy_annotation(key) && rs.metadata.annotation(key) != Some(value) {
+        if !skip_copy_annotation(key) && rs.metadata.annotations.get(key) != Some(value) {
             rs.metadata.annotate(key, value.as_str());
             changed = true;
         }

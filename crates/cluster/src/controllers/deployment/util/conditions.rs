@@ -31,7 +31,7 @@ pub const MINIMUM_REPLICAS_AVAILABLE: &str = "MinimumReplicasAvailable";
 pub const MINIMUM_REPLICAS_UNAVAILABLE: &str = "MinimumReplicasUnavailable";
 
 /// Models `NewDeploymentCondition`.
-pub fn new_deployment_condition(kind: &str, status: &str, reason: &str, message: String, now: Time) -> DeploymentCondition {
+pub fn new_deployment_condition(kind: &str, status: &str, reason: &str, message: &str, now: Time) -> DeploymentCondition {
     DeploymentCondition {
         kind: kind.into(),
         status: status.into(),
@@ -62,7 +62,10 @@ pub fn set_deployment_condition(status: &mut DeploymentStatus, mut condition: De
 
 /// Models `RemoveDeploymentCondition`.
 pub fn remove_deployment_condition(status: &mut DeploymentStatus, kind: &str) {
-    status.conditions.retain(|condition| condition.kind != kind);
+    // `retain` would copy shared conditions even if it removes none.
+    if get_deployment_condition(status, kind).is_some() {
+        status.conditions.retain(|condition| condition.kind != kind);
+    }
 }
 
 /// Models `ReplicaSetToDeploymentCondition`.

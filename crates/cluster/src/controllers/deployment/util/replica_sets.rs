@@ -37,8 +37,9 @@ pub fn equal_ignore_hash(template1: &PodTemplateSpec, template2: &PodTemplateSpe
     fn labels(template: &PodTemplateSpec) -> impl Iterator<Item = (&String, &String)> {
         template.metadata.labels.iter().filter(|(key, _)| *key != POD_TEMPLATE_HASH)
     }
-    let without_labels = |template: &PodTemplateSpec| ObjectMeta { labels: Arc::default(), ..template.metadata.clone() };
-    template1.spec == template2.spec && labels(template1).eq(labels(template2)) && without_labels(template1) == without_labels(template2)
+    let same_other_metadata =
+        || ObjectMeta { labels: template2.metadata.labels.clone(), ..template1.metadata.clone() } == template2.metadata;
+    template1.spec == template2.spec && labels(template1).eq(labels(template2)) && same_other_metadata()
 }
 
 /// Returns the ReplicaSet with the Deployment's template. If there are several, returns the oldest. Models
@@ -49,8 +50,8 @@ pub fn find_new_replica_set(deployment: &Deployment, rs_list: &[Arc<ReplicaSet>]
 }
 
 /// Returns all ReplicaSets but the new one, oldest first. Models the second result of `FindOldReplicaSets`.
-pub fn find_old_replica_sets(deployment: &Deployment, rs_list: &[Arc<ReplicaSet>]) -> Vec<Arc<ReplicaSet>> {
-    let new_uid = find_new_replica_set(deployment, rs_list).map(|rs| rs.metadata.uid);
+pub fn find_old_replica_sets(new_rs: Option<&ReplicaSet>, rs_list: &[Arc<ReplicaSet>]) -> Vec<Arc<ReplicaSet>> {
+    let new_uid = new_rs.map(|rs| rs.metadata.uid);
     let mut old: Vec<_> = rs_list.iter().filter(|rs| Some(rs.metadata.uid) != new_uid).cloned().collect();
     old.sort_by(|a, b| by_creation_timestamp(a, b));
     old
@@ -68,10 +69,9 @@ pub fn find_active_or_latest(replica_sets: &ReplicaSets) -> Option<Arc<ReplicaSe
 
 /// Copies a ReplicaSet's template to the Deployment, without the hash. Models `SetFromReplicaSetTemplate`.
 pub fn set_from_replica_set_template(deployment: &mut Deployment, template: &PodTemplateSpec) {
-    deployment.spec.template = template.clone();
-    if template.metadata.labels.contains_key(POD_TEMPLATE_HASH) {
-        Arc::make_mut(&mut deployment.spec.template.metadata.labels).remove(POD_TEMPLATE_HASH);
-    }
+    let mut template = template.clone();
+    Arc::make_mut(&mut template.metadata.labels).remove(POD_TEMPLATE_HASH);
+    deployment.spec.template = Arc::new(template);
 }
 
 /// Models `CloneAndAddLabel`.

@@ -48,14 +48,15 @@ pub fn revision(rs: &ReplicaSet) -> Result<i64, ParseIntError> {
 /// Never lowers the revision: the ReplicaSets with higher ones may have been deleted. Part of
 /// `SetNewReplicaSetAnnotations`.
 pub(super) fn raise_revision(metadata: &mut ObjectMeta, new_revision: &str, history_limit_in_chars: usize) -> Result<bool, ParseIntError> {
-    let old = metadata.annotation(REVISION_ANNOTATION).map(str::to_string);
-    let old_number: i64 = match old.as_deref() {
+    let old = metadata.annotation(REVISION_ANNOTATION);
+    let old_number: i64 = match old {
         None | Some("") => 0,
         Some(text) => text.parse()?,
     };
     if old_number >= new_revision.parse()? {
         return Ok(false);
     }
+    let old = old.map(str::to_string);
     metadata.annotate(REVISION_ANNOTATION, new_revision);
     if let Some(old) = old {
         let history = metadata.annotation(REVISION_HISTORY_ANNOTATION).unwrap_or_default();
