@@ -13,7 +13,7 @@ use rollscope_playground::records::Moment;
 use rollscope_playground::view::{Piece, WhyDecision, snapshot};
 use rollscope_words::Language;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Can be changed with `EXPERIMENTS`.
 const EXPERIMENTS: u64 = 40;
@@ -24,7 +24,7 @@ const COMPARED_LABELS: [&str; 8] =
     ["Available", "Pods asked for", "There are", "Desired", "Replicas of the Deployment", "Scale up by", "Size", "down by"];
 
 /// ReplicaSets by their name on the page, such as `r2` for revision 2.
-type ReplicaSets = BTreeMap<String, Arc<ReplicaSet>>;
+type ReplicaSets = BTreeMap<String, Rc<ReplicaSet>>;
 
 fn revision(rs: &ReplicaSet) -> i64 {
     rs.metadata.annotation("deployment.kubernetes.io/revision").and_then(parse_number).unwrap_or(0)

@@ -4,7 +4,6 @@ use proptest::prelude::*;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{MAX_OPTIONS, Process, arguments, complete, split_words};
-use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 fn cluster(replicas: usize) -> Cluster {
@@ -17,9 +16,9 @@ fn cluster(replicas: usize) -> Cluster {
     cluster
 }
 
-fn small_cluster() -> &'static Cluster {
-    static CLUSTER: OnceLock<Cluster> = OnceLock::new();
-    CLUSTER.get_or_init(|| cluster(2))
+fn small_cluster() -> Cluster {
+    thread_local!(static CLUSTER: Cluster = cluster(2));
+    CLUSTER.with(Cluster::clone)
 }
 
 /// Words and flags that completion knows, so that random lines get far, mixed with special characters.
@@ -36,7 +35,7 @@ proptest! {
         let line = words.join(" ");
         // The caller may also pass a position after the end.
         let cursor = position.index(line.len() + 2);
-        let completions = complete(small_cluster(), &line, cursor);
+        let completions = complete(&small_cluster(), &line, cursor);
         prop_assert!(completions.from <= completions.to && completions.to <= line.len());
         prop_assert!(line.is_char_boundary(completions.from) && line.is_char_boundary(completions.to));
         prop_assert!(completions.options.len() <= MAX_OPTIONS);

@@ -15,7 +15,7 @@ use rollscope_playground::explain::Wait;
 use rollscope_playground::view::snapshot;
 use rollscope_words::Language;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Remembers what later states are compared with.
 #[derive(Default)]
@@ -23,24 +23,24 @@ pub(crate) struct Checkers {
     revisions: BTreeMap<Uid, i64>,
     generations: BTreeMap<Uid, i64>,
     /// All ReplicaSets before the current step.
-    replica_sets: BTreeMap<Uid, Arc<ReplicaSet>>,
+    replica_sets: BTreeMap<Uid, Rc<ReplicaSet>>,
 }
 
-fn deployments(cluster: &Cluster) -> impl Iterator<Item = &Arc<Deployment>> {
+fn deployments(cluster: &Cluster) -> impl Iterator<Item = &Rc<Deployment>> {
     cluster.store().list(Resource::Deployments).filter_map(|object| match object {
         Object::Deployment(d) => Some(d),
         _ => None,
     })
 }
 
-fn replica_sets(cluster: &Cluster) -> impl Iterator<Item = &Arc<ReplicaSet>> {
+fn replica_sets(cluster: &Cluster) -> impl Iterator<Item = &Rc<ReplicaSet>> {
     cluster.store().list(Resource::ReplicaSets).filter_map(|object| match object {
         Object::ReplicaSet(rs) => Some(rs),
         _ => None,
     })
 }
 
-fn replica_sets_of<'a>(cluster: &'a Cluster, d: &Deployment) -> impl Iterator<Item = &'a Arc<ReplicaSet>> + use<'a> {
+fn replica_sets_of<'a>(cluster: &'a Cluster, d: &Deployment) -> impl Iterator<Item = &'a Rc<ReplicaSet>> + use<'a> {
     let uid = d.metadata.uid;
     replica_sets(cluster).filter(move |rs| rs.metadata.controller_of().is_some_and(|owner| owner.uid == uid))
 }
@@ -92,8 +92,8 @@ impl Checkers {
         }
         let Some(d) = cluster.store().deployment(&step.key) else { return };
         let Some((fewest_available, most_pods)) = bounds_of(&d.spec) else { return };
-        let after: Vec<&Arc<ReplicaSet>> = replica_sets_of(cluster, d).collect();
-        let before: Vec<&Arc<ReplicaSet>> = after.iter().filter_map(|rs| self.replica_sets.get(&rs.metadata.uid)).collect();
+        let after: Vec<&Rc<ReplicaSet>> = replica_sets_of(cluster, d).collect();
+        let before: Vec<&Rc<ReplicaSet>> = after.iter().filter_map(|rs| self.replica_sets.get(&rs.metadata.uid)).collect();
         let is_proportional = is_proportional(step);
 
         if !is_proportional || were_sized_together(&before) {
@@ -112,7 +112,7 @@ impl Checkers {
     }
 
     /// Returns how many Pods that were available before the step can remain with these sizes.
-    fn available_pods_kept(&self, replica_sets: &[&Arc<ReplicaSet>]) -> i32 {
+    fn available_pods_kept(&self, replica_sets: &[&Rc<ReplicaSet>]) -> i32 {
         let available = |rs: &ReplicaSet| self.replica_sets.get(&rs.metadata.uid).map_or(0, |before| before.status.available_replicas);
         replica_sets.iter().map(|rs| available(rs).min(rs.spec.replicas)).sum()
     }
@@ -122,7 +122,7 @@ fn is_proportional(step: &Step) -> bool {
     step.decisions.iter().any(|decision| matches!(decision.rule, Rule::Deployment(DeploymentDecision::ProportionalScaling { .. })))
 }
 
-fn total_size(replica_sets: &[&Arc<ReplicaSet>]) -> i32 {
+fn total_size(replica_sets: &[&Rc<ReplicaSet>]) -> i32 {
     replica_sets.iter().map(|rs| rs.spec.replicas).sum()
 }
 
@@ -130,7 +130,7 @@ fn total_size(replica_sets: &[&Arc<ReplicaSet>]) -> i32 {
 ///
 /// If not, because a user scaled one or it was adopted, proportional scaling may exceed maxSurge: Kubernetes computes each share
 /// from the annotation `max-replicas` of that ReplicaSet.
-fn were_sized_together(replica_sets: &[&Arc<ReplicaSet>]) -> bool {
+fn were_sized_together(replica_sets: &[&Rc<ReplicaSet>]) -> bool {
     let scaled = || replica_sets.iter().filter(|rs| rs.spec.replicas > 0);
     let maximums: BTreeSet<Option<i32>> = scaled().map(|rs| get_max_replicas_annotation(rs)).collect();
     maximums.len() <= 1 && maximums.into_iter().all(|max| max.is_some_and(|max| total_size(replica_sets) <= max))
@@ -176,7 +176,7 @@ fn final_state(d: &Deployment, cluster: &Cluster, waits: &[Wait]) -> &'static st
         && status.terminating_replicas.unwrap_or(0) == 0;
     if is_complete {
         let owned: BTreeSet<Uid> = replica_sets_of(cluster, d).map(|rs| rs.metadata.uid).collect();
-        let is_owned = |pod: &&Arc<Pod>| pod.metadata.controller_of().is_some_and(|owner| owned.contains(&owner.uid));
+        let is_owned = |pod: &&Rc<Pod>| pod.metadata.controller_of().is_some_and(|owner| owned.contains(&owner.uid));
         let pods = cluster.store().pods().filter(is_owned).count();
         assert_eq!(pods as i64, i64::from(replicas), "{name} is complete, but has another number of Pods");
         return "complete";

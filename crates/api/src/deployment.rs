@@ -7,7 +7,7 @@ use crate::pod::PodTemplateSpec;
 use crate::time::Time;
 use crate::value::{Map, Value};
 use ecow::{EcoString, EcoVec};
-use std::sync::Arc;
+use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum DeploymentStrategy {
@@ -25,8 +25,8 @@ pub enum DeploymentStrategy {
 #[derive(Clone, Debug, PartialEq)]
 pub struct DeploymentSpec {
     pub replicas: i32,
-    pub selector: Arc<LabelSelector>,
-    pub template: Arc<PodTemplateSpec>,
+    pub selector: Rc<LabelSelector>,
+    pub template: Rc<PodTemplateSpec>,
     pub strategy: DeploymentStrategy,
     /// Seconds for which a Pod must be Ready before it counts as available.
     pub min_ready_seconds: i32,
@@ -121,8 +121,8 @@ impl DeploymentSpec {
         };
         DeploymentSpec {
             replicas: int32(value, "replicas").unwrap_or(1),
-            selector: Arc::new(value.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
-            template: value.get("template").map(PodTemplateSpec::from_value).map(Arc::new).unwrap_or_default(),
+            selector: Rc::new(value.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
+            template: value.get("template").map(PodTemplateSpec::from_value).map(Rc::new).unwrap_or_default(),
             strategy,
             min_ready_seconds: int32(value, "minReadySeconds").unwrap_or(0),
             revision_history_limit: int32(value, "revisionHistoryLimit"),

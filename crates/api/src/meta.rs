@@ -5,14 +5,14 @@ use crate::value::{Data, Map, Value};
 use ecow::{EcoString, EcoVec};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::{Arc, LazyLock};
+use std::rc::Rc;
 
 pub type Labels = BTreeMap<String, String>;
 
 /// Returns an empty map that all objects without labels or annotations share.
-pub fn no_labels() -> Arc<Labels> {
-    static EMPTY: LazyLock<Arc<Labels>> = LazyLock::new(Arc::default);
-    EMPTY.clone()
+pub fn no_labels() -> Rc<Labels> {
+    thread_local!(static EMPTY: Rc<Labels> = Rc::default());
+    EMPTY.with(Rc::clone)
 }
 
 /// An object's UID. Objects are numbered as they are created, so UIDs sort by age.
@@ -73,8 +73,8 @@ pub struct ObjectMeta {
     /// Grace period of the deletion.
     pub deletion_grace_period_seconds: Option<i64>,
     /// Shared between objects with the same template.
-    pub labels: Arc<Labels>,
-    pub annotations: Arc<Labels>,
+    pub labels: Rc<Labels>,
+    pub annotations: Rc<Labels>,
     /// At most one of them is the managing controller.
     pub owner_references: EcoVec<OwnerReference>,
     /// The object is only removed once this list is empty.
@@ -133,11 +133,11 @@ impl ObjectMeta {
     }
 
     pub fn annotate(&mut self, key: &str, value: impl Into<String>) {
-        Arc::make_mut(&mut self.annotations).insert(key.to_string(), value.into());
+        Rc::make_mut(&mut self.annotations).insert(key.to_string(), value.into());
     }
 
     pub fn label(&mut self, key: &str, value: impl Into<String>) {
-        Arc::make_mut(&mut self.labels).insert(key.to_string(), value.into());
+        Rc::make_mut(&mut self.labels).insert(key.to_string(), value.into());
     }
 
     /// Converts decoded metadata. Fields with an unexpected type count as unset.
@@ -145,7 +145,7 @@ impl ObjectMeta {
         let text = |key: &str| EcoString::from(value.get(key).and_then(Value::as_str).unwrap_or_default());
         let number = |key: &str| value.get(key).and_then(Value::as_i64);
         let time = |key: &str| value.get(key).and_then(Value::as_str).and_then(Time::parse);
-        let map = |key: &str| Arc::new(value.get(key).map(Value::string_map).unwrap_or_default());
+        let map = |key: &str| Rc::new(value.get(key).map(Value::string_map).unwrap_or_default());
         ObjectMeta {
             name: text("name"),
             generate_name: text("generateName"),

@@ -8,7 +8,7 @@ use crate::qos::qos_class;
 use crate::time::Time;
 use crate::value::{Map, Value};
 use ecow::{EcoString, EcoVec};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Models the part of `Container` that controllers and nodes use.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +31,7 @@ impl PartialEq for PodSpec {
     }
 }
 
-// `Eq` lets `Arc<PodSpec>` compare by pointer first.
+// `Eq` lets `Rc<PodSpec>` compare by pointer first.
 impl Eq for PodSpec {}
 
 impl PodSpec {
@@ -62,10 +62,10 @@ impl PodSpec {
 pub struct PodTemplateSpec {
     pub metadata: ObjectMeta,
     /// Shared, because most copies of a template differ only in labels.
-    pub spec: Arc<PodSpec>,
+    pub spec: Rc<PodSpec>,
 }
 
-// `Eq` lets `Arc<PodTemplateSpec>` compare by pointer first.
+// `Eq` lets `Rc<PodTemplateSpec>` compare by pointer first.
 impl Eq for PodTemplateSpec {}
 
 impl PodTemplateSpec {
@@ -73,7 +73,7 @@ impl PodTemplateSpec {
     pub fn from_value(value: &Value) -> PodTemplateSpec {
         PodTemplateSpec {
             metadata: value.get("metadata").map(ObjectMeta::from_value).unwrap_or_default(),
-            spec: Arc::new(PodSpec::new(value.get("spec").cloned().unwrap_or_default())),
+            spec: Rc::new(PodSpec::new(value.get("spec").cloned().unwrap_or_default())),
         }
     }
 
@@ -184,7 +184,7 @@ impl PodStatus {
 pub struct Pod {
     pub metadata: ObjectMeta,
     /// The spec without `nodeName`, which differs between Pods of one template.
-    pub spec: Arc<PodSpec>,
+    pub spec: Rc<PodSpec>,
     /// Empty until the Pod is scheduled.
     pub node_name: EcoString,
     pub status: PodStatus,
@@ -228,7 +228,7 @@ impl Pod {
         let node = spec.as_map_mut().and_then(|members| members.remove("nodeName"));
         Pod {
             metadata: value.get("metadata").map(ObjectMeta::from_value).unwrap_or_default(),
-            spec: Arc::new(PodSpec::new(spec)),
+            spec: Rc::new(PodSpec::new(spec)),
             node_name: node.as_ref().and_then(Value::as_str).unwrap_or_default().into(),
             status: PodStatus::default(),
         }

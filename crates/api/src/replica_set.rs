@@ -7,15 +7,15 @@ use crate::pod::PodTemplateSpec;
 use crate::time::Time;
 use crate::value::{Map, Value};
 use ecow::EcoString;
-use std::sync::Arc;
+use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplicaSetSpec {
     pub replicas: i32,
     /// Seconds for which a Pod must be Ready before it counts as available.
     pub min_ready_seconds: i32,
-    pub selector: Arc<LabelSelector>,
-    pub template: Arc<PodTemplateSpec>,
+    pub selector: Rc<LabelSelector>,
+    pub template: Rc<PodTemplateSpec>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -66,8 +66,8 @@ impl ReplicaSet {
             spec: ReplicaSetSpec {
                 replicas: int32(spec, "replicas").unwrap_or(1),
                 min_ready_seconds: int32(spec, "minReadySeconds").unwrap_or(0),
-                selector: Arc::new(spec.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
-                template: spec.get("template").map(PodTemplateSpec::from_value).map(Arc::new).unwrap_or_default(),
+                selector: Rc::new(spec.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
+                template: spec.get("template").map(PodTemplateSpec::from_value).map(Rc::new).unwrap_or_default(),
             },
             status: value.get("status").map(ReplicaSetStatus::from_value).unwrap_or_default(),
         }

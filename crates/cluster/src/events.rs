@@ -12,7 +12,7 @@ use rollscope_api::event::{Event, InvolvedObject};
 use rollscope_api::meta::ObjectMeta;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The memory of a recorder: the key of each Event that it has recorded, after [`NewEvent::hash`].
 #[derive(Clone, Debug, Default)]
@@ -72,7 +72,7 @@ impl Cluster {
             event.count += 1;
             event.last_timestamp = now;
             event.involved_object.resource_version = new.object.resource_version;
-            self.replace_object(Resource::Events, &old, Object::Event(Arc::new(event)));
+            self.replace_object(Resource::Events, &old, Object::Event(Rc::new(event)));
             return;
         }
         let namespace = if new.object.namespace.is_empty() { "default".into() } else { new.object.namespace.clone() };
@@ -88,7 +88,7 @@ impl Cluster {
             last_timestamp: now,
             count: 1,
         };
-        let key = self.create_object(Resource::Events, Object::Event(Arc::new(event)));
+        let key = self.create_object(Resource::Events, Object::Event(Rc::new(event)));
         memory.recorded.insert((hash, key));
     }
 }

@@ -7,7 +7,7 @@ use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::Value;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The resources that the API server serves, in the order of their URL paths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -113,12 +113,12 @@ pub struct Unstructured {
 /// An object of the API. A clone is cheap and shares its content.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Object {
-    Deployment(Arc<Deployment>),
-    ReplicaSet(Arc<ReplicaSet>),
-    Pod(Arc<Pod>),
-    Node(Arc<Node>),
-    Event(Arc<Event>),
-    Unstructured(Arc<Unstructured>),
+    Deployment(Rc<Deployment>),
+    ReplicaSet(Rc<ReplicaSet>),
+    Pod(Rc<Pod>),
+    Node(Rc<Node>),
+    Event(Rc<Event>),
+    Unstructured(Rc<Unstructured>),
 }
 
 impl Object {
@@ -136,12 +136,12 @@ impl Object {
     /// Returns the metadata for a change. Copies the object if it is shared.
     pub fn metadata_mut(&mut self) -> &mut ObjectMeta {
         match self {
-            Object::Deployment(object) => &mut Arc::make_mut(object).metadata,
-            Object::ReplicaSet(object) => &mut Arc::make_mut(object).metadata,
-            Object::Pod(object) => &mut Arc::make_mut(object).metadata,
-            Object::Node(object) => &mut Arc::make_mut(object).metadata,
-            Object::Event(object) => &mut Arc::make_mut(object).metadata,
-            Object::Unstructured(object) => &mut Arc::make_mut(object).metadata,
+            Object::Deployment(object) => &mut Rc::make_mut(object).metadata,
+            Object::ReplicaSet(object) => &mut Rc::make_mut(object).metadata,
+            Object::Pod(object) => &mut Rc::make_mut(object).metadata,
+            Object::Node(object) => &mut Rc::make_mut(object).metadata,
+            Object::Event(object) => &mut Rc::make_mut(object).metadata,
+            Object::Unstructured(object) => &mut Rc::make_mut(object).metadata,
         }
     }
 
@@ -170,7 +170,7 @@ impl Object {
         }
     }
 
-    pub fn as_pod(&self) -> Option<&Arc<Pod>> {
+    pub fn as_pod(&self) -> Option<&Rc<Pod>> {
         match self {
             Object::Pod(pod) => Some(pod),
             _ => None,

@@ -12,7 +12,7 @@ use rollscope_cluster::controllers::deployment::util::{bounds, proportion, rollo
 use rollscope_cluster::controllers::replica_set::ranking::{Candidate, deletion_cost, sort_for_deletion};
 use rollscope_cluster::time::SimTime;
 use serde_json::{Value as Json, json};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Returns a function whose vectors are in `arithmetic.jsonl`.
 pub(super) fn function(name: &str) -> Option<Function> {
@@ -49,7 +49,7 @@ fn bounds_of_deployment(input: &Json) -> Json {
 fn new_rs_new_replicas(input: &Json) -> Json {
     let sized = |replicas: &Json| replica_set((0, &json!({"replicas": replicas})));
     let old = input["oldRSs"].as_array().into_iter().flatten();
-    let all: Vec<Arc<ReplicaSet>> = old.chain([&input["newRS"]]).map(sized).map(Arc::new).collect();
+    let all: Vec<Rc<ReplicaSet>> = old.chain([&input["newRS"]]).map(sized).map(Rc::new).collect();
     match bounds::new_rs_new_replicas(&deployment(input), &all, int(input, "newRS")) {
         Ok(size) => json!({"error": null, "replicas": size.to}),
         Err(error) => json!({"error": error, "replicas": 0}),
@@ -112,7 +112,7 @@ fn find_replica_sets(input: &Json) -> Json {
     d.spec.template = template(text(input, "templateImage"));
     let new = find_new_replica_set(&d, &list);
     let replica_sets = ReplicaSets { old: find_old_replica_sets(new.as_deref(), &list), new };
-    let sorted = |sort: &dyn Fn(&mut Vec<Arc<ReplicaSet>>)| {
+    let sorted = |sort: &dyn Fn(&mut Vec<Rc<ReplicaSet>>)| {
         let mut list = list.clone();
         sort(&mut list);
         json!(names(&list))
@@ -128,7 +128,7 @@ fn find_replica_sets(input: &Json) -> Json {
         "bySizeOlder": sorted(&|list| list.sort_by(|a, b| by_size_older(a, b))),
         "bySizeNewer": sorted(&|list| list.sort_by(|a, b| by_size_newer(a, b))),
     });
-    let is_number = |rs: &Arc<ReplicaSet>| rs.metadata.annotation(REVISION_ANNOTATION).is_none_or(|text| text.parse::<i64>().is_ok());
+    let is_number = |rs: &Rc<ReplicaSet>| rs.metadata.annotation(REVISION_ANNOTATION).is_none_or(|text| text.parse::<i64>().is_ok());
     if list.iter().all(is_number) {
         output["byRevision"] = sorted(&|list| sort_by_revision(list));
     }

@@ -13,7 +13,7 @@ use rollscope_cluster::controllers::deployment::util::annotations::{DESIRED_REPL
 use rollscope_cluster::controllers::deployment::util::replica_sets::ReplicaSets;
 use rollscope_cluster::controllers::deployment::util::revisions::REVISION_ANNOTATION;
 use serde_json::{Value as Json, json};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Computes the output of a function from its recorded input.
 pub(super) type Function = fn(&Json) -> Json;
@@ -29,9 +29,9 @@ pub(super) fn int_or_string(value: &Json) -> IntOrString {
     }
 }
 
-pub(super) fn labels(value: &Json) -> Arc<Labels> {
+pub(super) fn labels(value: &Json) -> Rc<Labels> {
     let member = |(key, value): (&String, &Json)| (key.clone(), value.as_str().unwrap_or_default().to_string());
-    Arc::new(value.as_object().into_iter().flatten().map(member).collect())
+    Rc::new(value.as_object().into_iter().flatten().map(member).collect())
 }
 
 pub(super) fn deployment(input: &Json) -> Deployment {
@@ -77,14 +77,14 @@ pub(super) fn replica_set((index, value): (usize, &Json)) -> ReplicaSet {
     rs
 }
 
-pub(super) fn template(image: &str) -> Arc<PodTemplateSpec> {
+pub(super) fn template(image: &str) -> Rc<PodTemplateSpec> {
     let container = Value::map([("image", Value::from(image)), ("name", Value::from("web"))]);
     let spec = PodSpec::new(Value::map([("containers", Value::from(vec![container]))]));
-    Arc::new(PodTemplateSpec { spec: Arc::new(spec), ..PodTemplateSpec::default() })
+    Rc::new(PodTemplateSpec { spec: Rc::new(spec), ..PodTemplateSpec::default() })
 }
 
-pub(super) fn list(input: &Json) -> Vec<Arc<ReplicaSet>> {
-    input["replicaSets"].as_array().into_iter().flatten().enumerate().map(replica_set).map(Arc::new).collect()
+pub(super) fn list(input: &Json) -> Vec<Rc<ReplicaSet>> {
+    input["replicaSets"].as_array().into_iter().flatten().enumerate().map(replica_set).map(Rc::new).collect()
 }
 
 /// Converts the ReplicaSets of an input. One of them may be marked as the new one.
@@ -94,7 +94,7 @@ pub(super) fn replica_sets(input: &Json) -> ReplicaSets {
     ReplicaSets { new: new.into_iter().next().map(|(_, rs)| rs), old: old.into_iter().map(|(_, rs)| rs).collect() }
 }
 
-pub(super) fn names(list: &[Arc<ReplicaSet>]) -> Vec<&str> {
+pub(super) fn names(list: &[Rc<ReplicaSet>]) -> Vec<&str> {
     list.iter().map(|rs| rs.metadata.name.as_str()).collect()
 }
 

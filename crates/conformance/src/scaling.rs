@@ -9,7 +9,7 @@ use rollscope_cluster::controllers::deployment::util::annotations;
 use rollscope_cluster::controllers::deployment::util::replica_sets::filter_active_replica_sets;
 use rollscope_cluster::controllers::deployment::{rolling, sync};
 use serde_json::{Value as Json, json};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Returns the function that recomputes the vectors of this name in `scaling.jsonl`.
 pub(super) fn function(name: &str) -> Option<Function> {
@@ -89,7 +89,7 @@ fn reconcile_old_replica_sets(input: &Json) -> Json {
     }
     for Resize { replica_set, to } in unhealthy {
         let at = old.iter_mut().find(|rs| rs.metadata.uid == replica_set.metadata.uid).expect("only old ReplicaSets are cleaned up");
-        *at = scaled_replica_set(&replica_set, to, &d, false).map_or(replica_set, Arc::new);
+        *at = scaled_replica_set(&replica_set, to, &d, false).map_or(replica_set, Rc::new);
     }
     let (scaled_down, _) = rolling::plan_scale_down_for_rolling_update(&mut old, &new, &d);
     all_steps.extend(steps(&scaled_down, &d, false));

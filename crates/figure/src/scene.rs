@@ -9,7 +9,7 @@ use rollscope_playground::timed_moment::TimedMoment;
 use rollscope_playground::view::{DeploymentView, SimTime, Snapshot, Step, WhyView, snapshot};
 use rollscope_words::Language;
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The name under which the objects without a Deployment are chosen.
 pub const UNOWNED: &str = "-";
@@ -80,7 +80,7 @@ pub(crate) fn choose(snapshot: Snapshot, name: &str) -> Option<DeploymentView> {
 }
 
 /// Returns the steps that concern a Deployment or its ReplicaSets.
-fn steps_of(deployment: &DeploymentView, steps: &[Arc<Step>]) -> Vec<Arc<Step>> {
+fn steps_of(deployment: &DeploymentView, steps: &[Rc<Step>]) -> Vec<Rc<Step>> {
     let namespace = deployment.key.split('/').next().unwrap_or_default();
     let replica_sets: BTreeSet<String> = deployment.replica_sets.iter().map(|rs| format!("{namespace}/{}", rs.name)).collect();
     let concerns = |key: &str| key == deployment.key || replica_sets.contains(key);

@@ -14,7 +14,7 @@ use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::node::ImageBehaviour;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// How far the future is explored, counted from the present or from the last input.
@@ -145,12 +145,12 @@ impl Branch {
     }
 
     /// Returns the steps so far.
-    pub fn steps(&self) -> &[Arc<Step>] {
+    pub fn steps(&self) -> &[Rc<Step>] {
         &self.history.steps[..self.shown.steps]
     }
 
     /// Returns all known steps, including those still to come.
-    pub fn known_steps(&self) -> &[Arc<Step>] {
+    pub fn known_steps(&self) -> &[Rc<Step>] {
         &self.history.steps
     }
 
@@ -165,7 +165,7 @@ impl Branch {
     }
 
     /// Returns all known counts of Pods, including those still to come.
-    pub fn samples(&self) -> &[Arc<Sample>] {
+    pub fn samples(&self) -> &[Rc<Sample>] {
         self.history.series.samples()
     }
 

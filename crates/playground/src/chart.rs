@@ -7,7 +7,7 @@ use crate::series::{DeploymentSample, ReplicaSetSample, Sample};
 use crate::time_axis::TimeAxis;
 use rollscope_cluster::time::SimTime;
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// How far the axis goes beyond the latest time that was played, if the rollout never completes. All times are in milliseconds.
 const SHOWN_WITHOUT_END: u64 = 120_000;
@@ -74,7 +74,7 @@ pub struct Reading {
 }
 
 /// Returns the chart of the Deployment `key`. It is empty if there never is such a Deployment.
-pub fn chart(samples: &[Arc<Sample>], key: &str) -> Chart {
+pub fn chart(samples: &[Rc<Sample>], key: &str) -> Chart {
     let mut chart = Chart::default();
     let Some(first) = samples.iter().position(|sample| sample.deployment(key).is_some()) else { return chart };
     let missing = DeploymentSample::default();
@@ -227,7 +227,7 @@ fn known_end(branch: &Branch, chart: &Chart, played_until: u64) -> u64 {
 mod tests {
     use super::*;
 
-    fn sample(seconds: u64, complete: bool, sets: &[(&str, u32, u32)]) -> Arc<Sample> {
+    fn sample(seconds: u64, complete: bool, sets: &[(&str, u32, u32)]) -> Rc<Sample> {
         let set = |&(name, revision, pods): &(&str, u32, u32)| {
             let version = format!("v{revision}");
             ReplicaSetSample { name: name.into(), revision, hue: 1, version, pods, is_new: false }
@@ -236,12 +236,12 @@ mod tests {
         let replica_sets = sets.iter().map(set).collect();
         let key = "default/web".into();
         let deployment = DeploymentSample { key, pods, complete, floor: Some(3), replica_sets, ..DeploymentSample::default() };
-        Arc::new(Sample { at: SimTime::from_millis(seconds * 1_000), deployments: vec![deployment] })
+        Rc::new(Sample { at: SimTime::from_millis(seconds * 1_000), deployments: vec![deployment] })
     }
 
     #[test]
     fn all_columns_have_a_value_for_each_time() {
-        let empty = Arc::new(Sample { at: SimTime::START, deployments: Vec::new() });
+        let empty = Rc::new(Sample { at: SimTime::START, deployments: Vec::new() });
         let samples = [
             empty,
             sample(2, false, &[]),

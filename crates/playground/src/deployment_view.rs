@@ -30,7 +30,7 @@ use rollscope_words::Language;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::Arc;
+use std::rc::Rc;
 
 pub(crate) use pod::pod_view;
 pub(crate) use recovery::recovers_at;
@@ -151,7 +151,7 @@ pub struct ReplicaSetView {
     pub available: u32,
     pub terminating: u32,
     /// In the order in which they are drawn.
-    pub pods: Arc<[PodView]>,
+    pub pods: Rc<[PodView]>,
     /// The number of failing Pods and the first one's reason: `2 Pods: ImagePullBackOff`.
     pub trouble: Option<String>,
 }
@@ -210,8 +210,8 @@ pub(crate) fn deployment_views(context: ViewContext<'_>) -> Vec<DeploymentView> 
     all.map(|d| deployment_view(context, d, &pods)).collect()
 }
 
-fn pods_by_owner(cluster: &Cluster) -> BTreeMap<Uid, Vec<&Arc<Pod>>> {
-    let mut pods: BTreeMap<Uid, Vec<&Arc<Pod>>> = BTreeMap::new();
+fn pods_by_owner(cluster: &Cluster) -> BTreeMap<Uid, Vec<&Rc<Pod>>> {
+    let mut pods: BTreeMap<Uid, Vec<&Rc<Pod>>> = BTreeMap::new();
     for pod in cluster.store().pods() {
         if let Some(owner) = pod.metadata.controller_of() {
             pods.entry(owner.uid).or_default().push(pod);
@@ -220,12 +220,12 @@ fn pods_by_owner(cluster: &Cluster) -> BTreeMap<Uid, Vec<&Arc<Pod>>> {
     pods
 }
 
-fn deployment_view(context: ViewContext<'_>, d: &Deployment, pods: &BTreeMap<Uid, Vec<&Arc<Pod>>>) -> DeploymentView {
-    let owned: Vec<Arc<ReplicaSet>> = owned_replica_sets(context.cluster, d).cloned().collect();
+fn deployment_view(context: ViewContext<'_>, d: &Deployment, pods: &BTreeMap<Uid, Vec<&Rc<Pod>>>) -> DeploymentView {
+    let owned: Vec<Rc<ReplicaSet>> = owned_replica_sets(context.cluster, d).cloned().collect();
     let new = find_new_replica_set(d, &owned);
-    let view = |rs: &Arc<ReplicaSet>| {
+    let view = |rs: &Rc<ReplicaSet>| {
         let pods = pods.get(&rs.metadata.uid).map(Vec::as_slice).unwrap_or_default();
-        let is_new = new.as_ref().is_some_and(|new| Arc::ptr_eq(new, rs));
+        let is_new = new.as_ref().is_some_and(|new| Rc::ptr_eq(new, rs));
         replica_set_view(context, d.spec.min_ready_seconds, is_new, rs, pods)
     };
     let mut replica_sets: Vec<ReplicaSetView> = owned.iter().map(view).collect();

@@ -3,7 +3,7 @@
 use crate::measure::{Measurement, incomplete_times, samples_of};
 use crate::series::{DeploymentSample, Sample};
 use rollscope_cluster::time::SimTime;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// The future of a Deployment from some time on, as far as it is known.
@@ -42,7 +42,7 @@ pub struct Forecast {
 /// Forecasts the Deployment `key` from the time `from` on. Returns `None` if it does not exist from then on.
 ///
 /// `known_until` is the end of the known future, or `None` if nothing will happen after the last sample.
-pub fn forecast(samples: &[Arc<Sample>], key: &str, from: SimTime, known_until: Option<SimTime>) -> Option<Forecast> {
+pub fn forecast(samples: &[Rc<Sample>], key: &str, from: SimTime, known_until: Option<SimTime>) -> Option<Forecast> {
     // The last sample up to `from` still holds at that time.
     let (past, future) = samples.split_at(samples.partition_point(|sample| sample.at <= from).saturating_sub(1));
     let measured = Measurement::of(future, key)?;
@@ -89,7 +89,7 @@ fn lowest_below_floor(deployments: &[(SimTime, &DeploymentSample)]) -> (u32, Opt
 mod tests {
     use super::*;
 
-    fn sample(seconds: u64, available: u32, pods: u32, complete: bool) -> Arc<Sample> {
+    fn sample(seconds: u64, available: u32, pods: u32, complete: bool) -> Rc<Sample> {
         let deployment = DeploymentSample {
             key: "default/web".into(),
             available,
@@ -100,7 +100,7 @@ mod tests {
             complete,
             ..DeploymentSample::default()
         };
-        Arc::new(Sample { at: SimTime::from_millis(seconds * 1_000), deployments: vec![deployment] })
+        Rc::new(Sample { at: SimTime::from_millis(seconds * 1_000), deployments: vec![deployment] })
     }
 
     #[test]
@@ -127,7 +127,7 @@ mod tests {
     fn pods_that_come_up_for_the_first_time_are_not_missing() {
         let coming_up = |seconds, available| {
             let mut sample = sample(seconds, available, 3, false);
-            Arc::make_mut(&mut sample).deployments[0].coming_up = true;
+            Rc::make_mut(&mut sample).deployments[0].coming_up = true;
             sample
         };
         let samples = [coming_up(0, 0), coming_up(2, 1), sample(4, 3, 3, true)];

@@ -10,7 +10,7 @@ use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::node::ImageBehaviour;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Number of steps between keyframes at first. It doubles whenever there are more than `MAX_KEYFRAMES`.
 const FIRST_INTERVAL: usize = 64;
@@ -21,7 +21,7 @@ pub(crate) struct History {
     /// In order. The first one is the start of the branch.
     keyframes: Vec<Simulation>,
     interval: usize,
-    pub(crate) steps: Vec<Arc<Step>>,
+    pub(crate) steps: Vec<Rc<Step>>,
     /// Indices of the steps that created or deleted an object, or changed its spec.
     pub(crate) actions: Vec<usize>,
     /// Number of steps before each input.
@@ -45,7 +45,7 @@ impl History {
             keyframes: vec![start.clone()],
             interval: FIRST_INTERVAL,
             // Placeholders for the steps that started the empty cluster: indices must match `Simulation::steps`.
-            steps: (0..start.steps).map(|_| Arc::new(empty_step())).collect(),
+            steps: (0..start.steps).map(|_| Rc::new(empty_step())).collect(),
             actions: Vec::new(),
             steps_before_input: Vec::new(),
             reaches: Vec::new(),
@@ -70,7 +70,7 @@ impl History {
         if step.acted && step.kind == StepKind::Sync(Controller::Deployment) {
             self.add_stop(moment);
         }
-        self.steps.push(Arc::new(step));
+        self.steps.push(Rc::new(step));
         let last_keyframe = self.keyframes.last().map_or(0, |keyframe| keyframe.steps);
         if simulation.steps >= last_keyframe + self.interval {
             self.add_keyframe(simulation.clone());

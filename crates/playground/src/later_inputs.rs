@@ -10,7 +10,7 @@ use crate::simulation::Done;
 use rollscope_api::deployment::Deployment;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Branch {
     /// Returns the first later input that may change the cluster.
@@ -42,7 +42,7 @@ impl Branch {
         let before = deployments(&copy.cluster);
         copy.run(command);
         let after = deployments(&copy.cluster);
-        let is_same = |(a, b): (&Arc<Deployment>, &Arc<Deployment>)| {
+        let is_same = |(a, b): (&Rc<Deployment>, &Rc<Deployment>)| {
             a.metadata.uid == b.metadata.uid && a.spec.replicas == b.spec.replicas && a.spec.template == b.spec.template
         };
         before.len() != after.len() || !before.iter().zip(&after).all(is_same)
@@ -73,7 +73,7 @@ impl Branch {
 }
 
 /// Returns all Deployments, sorted by namespace and name.
-fn deployments(cluster: &Cluster) -> Vec<Arc<Deployment>> {
+fn deployments(cluster: &Cluster) -> Vec<Rc<Deployment>> {
     let all = cluster.store().list(Resource::Deployments).filter_map(|object| match object {
         Object::Deployment(deployment) => Some(deployment.clone()),
         _ => None,

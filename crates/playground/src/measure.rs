@@ -4,7 +4,7 @@
 
 use crate::series::{DeploymentSample, Sample};
 use rollscope_cluster::time::SimTime;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// The main figures of one Deployment in a run.
@@ -20,7 +20,7 @@ pub struct Measurement {
 
 impl Measurement {
     /// Measures the Deployment `key` (`namespace/name`). Returns `None` if it does not exist during the run.
-    pub fn of(run: &[Arc<Sample>], key: &str) -> Option<Measurement> {
+    pub fn of(run: &[Rc<Sample>], key: &str) -> Option<Measurement> {
         let deployments: Vec<(SimTime, &DeploymentSample)> = samples_of(run, key).collect();
         let exists_at_end = run.last()?.deployment(key).is_some();
         let complete_at_end = deployments.iter().rev().take_while(|(_, sample)| exists_at_end && sample.complete);
@@ -51,7 +51,7 @@ impl Incomplete {
 /// Returns the rollouts of a run, and the times after them in which Pods are missing.
 ///
 /// A rollout begins with a change of the Deployment and ends when it is first complete, which may be at once.
-pub(crate) fn incomplete_times(run: &[Arc<Sample>], key: &str) -> Vec<Incomplete> {
+pub(crate) fn incomplete_times(run: &[Rc<Sample>], key: &str) -> Vec<Incomplete> {
     let mut times: Vec<Incomplete> = Vec::new();
     let (mut generation, mut complete_pods) = (0, None);
     for (at, sample) in samples_of(run, key) {
@@ -70,7 +70,7 @@ pub(crate) fn incomplete_times(run: &[Arc<Sample>], key: &str) -> Vec<Incomplete
 }
 
 /// Returns the samples of one Deployment with their times.
-pub(crate) fn samples_of<'a>(run: &'a [Arc<Sample>], key: &str) -> impl Iterator<Item = (SimTime, &'a DeploymentSample)> {
+pub(crate) fn samples_of<'a>(run: &'a [Rc<Sample>], key: &str) -> impl Iterator<Item = (SimTime, &'a DeploymentSample)> {
     run.iter().filter_map(move |sample| Some((sample.at, sample.deployment(key)?)))
 }
 

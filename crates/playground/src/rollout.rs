@@ -8,7 +8,7 @@ use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::util::revisions::{REVISION_ANNOTATION, REVISION_HISTORY_ANNOTATION};
 use rollscope_cluster::controllers::deployment::util::rollout::deployment_complete;
 use rollscope_cluster::object::{Object, Resource};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Number of colors for ReplicaSets. The sixth one has the color of the first.
 const HUES: u32 = 5;
@@ -30,7 +30,7 @@ pub(crate) fn is_condition_good(kind: &str, status: &str) -> bool {
     (status == "True") == (kind != "ReplicaFailure") && status != "Unknown"
 }
 
-pub(crate) fn owned_replica_sets<'a>(cluster: &'a Cluster, d: &'a Deployment) -> impl Iterator<Item = &'a Arc<ReplicaSet>> {
+pub(crate) fn owned_replica_sets<'a>(cluster: &'a Cluster, d: &'a Deployment) -> impl Iterator<Item = &'a Rc<ReplicaSet>> {
     cluster.store().list_in(Resource::ReplicaSets, &d.metadata.namespace).filter_map(|object| match object {
         Object::ReplicaSet(rs) if rs.metadata.controller_of().is_some_and(|owner| owner.uid == d.metadata.uid) => Some(rs),
         _ => None,

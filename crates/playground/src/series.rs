@@ -6,7 +6,7 @@ use crate::rollout::is_complete;
 use counter::PodCounter;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::time::SimTime;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The Pods of all Deployments at the end of an instant. Holds until the next sample.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,12 +71,12 @@ pub fn is_over(cluster: &Cluster, key: &str) -> bool {
 /// The samples of a run. Consecutive ones differ.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Series {
-    samples: Vec<Arc<Sample>>,
+    samples: Vec<Rc<Sample>>,
     counter: PodCounter,
 }
 
 impl Series {
-    pub(crate) fn samples(&self) -> &[Arc<Sample>] {
+    pub(crate) fn samples(&self) -> &[Rc<Sample>] {
         &self.samples
     }
 
@@ -87,7 +87,7 @@ impl Series {
         }
         let sample = Sample { at: cluster.now(), deployments: self.counter.count(cluster) };
         if self.samples.last().is_none_or(|last| last.deployments != sample.deployments) {
-            self.samples.push(Arc::new(sample));
+            self.samples.push(Rc::new(sample));
         }
     }
 

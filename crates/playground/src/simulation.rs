@@ -7,13 +7,13 @@ use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::Step;
 use rollscope_kubectl::{Process, arguments};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The result of a command so far.
 #[derive(Clone, Debug)]
 pub enum Done {
     /// A kubectl command, which may still be running.
-    Kubectl(Arc<Process>),
+    Kubectl(Rc<Process>),
     Injected {
         at: SimTime,
         /// Number of Pods that the injection acted on. 0 if it was not about Pods.
@@ -88,10 +88,10 @@ impl Simulation {
         let done = match command {
             Command::Apply(manifest) => {
                 let line = "kubectl apply -f -";
-                Done::Kubectl(Arc::new(Process::start(cluster, line, &args(line), Some(manifest.text()))))
+                Done::Kubectl(Rc::new(Process::start(cluster, line, &args(line), Some(manifest.text()))))
             }
-            Command::Kubectl(line) => Done::Kubectl(Arc::new(Process::start(cluster, line, &args(line), None))),
-            Command::Edit { line, saved } => Done::Kubectl(Arc::new(Process::finish_edit(cluster, line, &args(line), saved))),
+            Command::Kubectl(line) => Done::Kubectl(Rc::new(Process::start(cluster, line, &args(line), None))),
+            Command::Edit { line, saved } => Done::Kubectl(Rc::new(Process::finish_edit(cluster, line, &args(line), saved))),
             Command::Inject(inject) => Done::Injected { at: cluster.now(), pods: cluster.inject(&inject.injection) },
             Command::Interrupt => {
                 self.interrupt();
@@ -110,7 +110,7 @@ impl Simulation {
         if let Some(index) = self.running.pop()
             && let Done::Kubectl(process) = &mut self.done[index]
         {
-            Arc::make_mut(process).interrupt(now);
+            Rc::make_mut(process).interrupt(now);
         }
     }
 
@@ -142,7 +142,7 @@ impl Simulation {
             let changes = self.cluster.take_changes();
             for &index in &self.running {
                 if let Done::Kubectl(process) = &mut self.done[index] {
-                    Arc::make_mut(process).poll(&mut self.cluster, &changes);
+                    Rc::make_mut(process).poll(&mut self.cluster, &changes);
                 }
             }
             let done = &self.done;

@@ -13,7 +13,7 @@ use rollscope_cluster::object::{Object, Resource};
 use rollscope_words::Language;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 pub use crate::deployment_view::{Bound, ConditionView, DeploymentView, PodView, ReplicaSetView, Stuck, Undo};
 pub use crate::explain::{Piece, Wait, WhyDecision, WhyView, sentence_text};
@@ -80,7 +80,7 @@ pub struct EventView {
 }
 
 /// Returns a view of the cluster. `steps` are the steps that led to its present state.
-pub fn snapshot(cluster: &Cluster, steps: &[Arc<Step>], language: Language) -> Snapshot {
+pub fn snapshot(cluster: &Cluster, steps: &[Rc<Step>], language: Language) -> Snapshot {
     let last_action = steps.iter().rev().find(|step| step.acted && matches!(step.kind, StepKind::Sync(_)));
     let context = ViewContext { cluster, last_action: last_action.map(AsRef::as_ref), language };
     let deployments = deployment_views(context);

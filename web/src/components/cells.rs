@@ -10,12 +10,11 @@ use crate::words::{t, tf};
 use rollscope_playground::view::{PodState, PodView, Subject};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use std::sync::Arc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct CellsProps {
-    pub pods: Arc<[PodView]>,
+    pub pods: Rc<[PodView]>,
     pub namespace: AttrValue,
     /// The group's name for screen readers.
     pub label: AttrValue,

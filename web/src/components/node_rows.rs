@@ -8,7 +8,6 @@ use crate::words::{t, tf};
 use rollscope_playground::view::{DeploymentView, NodeView, PodView, ReplicaSetView};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use std::sync::Arc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -74,7 +73,7 @@ fn group(props: &NodeRowsProps, rs: &ReplicaSetView, node: &str) -> Option<Html>
     if pods.is_empty() {
         return None;
     }
-    let pods: Arc<[PodView]> = pods.into();
+    let pods: Rc<[PodView]> = pods.into();
     let tag = if rs.revision > 0 { rs.tag.clone() } else { "–".to_string() };
     let label = if node.is_empty() { tf("Pods of {} without a node", &[&tag]) } else { tf("Pods of {} on {}", &[&tag, &node]) };
     let count = (props.size == Size::None).then(|| html! { <b>{ pods.len() }</b> });

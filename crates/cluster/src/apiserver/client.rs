@@ -14,7 +14,7 @@ use rollscope_api::deployment::Deployment;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::{ObjectMeta, OwnerReference, Uid};
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetStatus};
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Cluster {
     /// Counts a write of a controller. Fails if the controller has crashed.
@@ -30,7 +30,7 @@ impl Cluster {
     }
 
     /// Fails with AlreadyExists.
-    pub(crate) fn create_replica_set(&mut self, by: Controller, mut rs: ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
+    pub(crate) fn create_replica_set(&mut self, by: Controller, mut rs: ReplicaSet) -> Result<Rc<ReplicaSet>, SyncError> {
         self.begin_write(by)?;
         let key = rs.metadata.key();
         if self.store.replica_set(&key).is_some() {
@@ -39,12 +39,12 @@ impl Cluster {
         rs.metadata.generation = 1;
         self.now().stamp_creation(&mut rs.metadata);
         rs.metadata.idle_scalings = IDLE_SCALINGS;
-        self.commit(Resource::ReplicaSets, key.clone(), Some(Object::ReplicaSet(Arc::new(rs))));
+        self.commit(Resource::ReplicaSets, key.clone(), Some(Object::ReplicaSet(Rc::new(rs))));
         self.get_replica_set(&key)
     }
 
     /// Updates metadata and spec. Increments the generation if the spec changes. Fails with NotFound or Conflict.
-    pub(crate) fn update_replica_set(&mut self, by: Controller, mut rs: ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
+    pub(crate) fn update_replica_set(&mut self, by: Controller, mut rs: ReplicaSet) -> Result<Rc<ReplicaSet>, SyncError> {
         self.begin_write(by)?;
         let old = self.replica_set_as_read(&rs.metadata)?;
         rs.status = old.status.clone();
@@ -62,30 +62,30 @@ impl Cluster {
         by: Controller,
         read: &ObjectMeta,
         status: ReplicaSetStatus,
-    ) -> Result<Arc<ReplicaSet>, SyncError> {
+    ) -> Result<Rc<ReplicaSet>, SyncError> {
         self.begin_write(by)?;
         let old = self.replica_set_as_read(read)?;
         let new = ReplicaSet { spec: old.spec.clone(), metadata: old.metadata.clone(), status };
         self.replace_replica_set(&old, new)
     }
 
-    fn replica_set_as_read(&self, read: &ObjectMeta) -> Result<Arc<ReplicaSet>, SyncError> {
+    fn replica_set_as_read(&self, read: &ObjectMeta) -> Result<Rc<ReplicaSet>, SyncError> {
         let old = self.get_replica_set(&read.key())?;
         same_version(&old.metadata, read, Resource::ReplicaSets)?;
         Ok(old)
     }
 
-    fn replace_replica_set(&mut self, old: &Arc<ReplicaSet>, mut new: ReplicaSet) -> Result<Arc<ReplicaSet>, SyncError> {
+    fn replace_replica_set(&mut self, old: &Rc<ReplicaSet>, mut new: ReplicaSet) -> Result<Rc<ReplicaSet>, SyncError> {
         new.metadata.resource_version = old.metadata.resource_version;
         let key = old.metadata.key();
         if new != **old {
-            self.commit(Resource::ReplicaSets, key.clone(), Some(Object::ReplicaSet(Arc::new(new))));
+            self.commit(Resource::ReplicaSets, key.clone(), Some(Object::ReplicaSet(Rc::new(new))));
         }
         self.get_replica_set(&key)
     }
 
     /// Fails with NotFound.
-    pub(crate) fn get_replica_set(&self, key: &str) -> Result<Arc<ReplicaSet>, SyncError> {
+    pub(crate) fn get_replica_set(&self, key: &str) -> Result<Rc<ReplicaSet>, SyncError> {
         let missing = || not_found(Resource::ReplicaSets, key);
         self.store.replica_set(key).cloned().ok_or_else(missing)
     }
@@ -100,7 +100,7 @@ impl Cluster {
 
     /// Updates metadata and spec. Increments the generation if the spec or the annotations change. Fails with NotFound or
     /// Conflict.
-    pub(crate) fn update_deployment(&mut self, by: Controller, mut d: Deployment) -> Result<Arc<Deployment>, SyncError> {
+    pub(crate) fn update_deployment(&mut self, by: Controller, mut d: Deployment) -> Result<Rc<Deployment>, SyncError> {
         self.begin_write(by)?;
         let old = self.get_deployment(&d.metadata.key())?;
         same_version(&old.metadata, &d.metadata, Resource::Deployments)?;
@@ -111,7 +111,7 @@ impl Cluster {
     }
 
     /// Updates status and annotations, which the status subresource lets through. Fails with NotFound or Conflict.
-    pub(crate) fn update_deployment_status(&mut self, by: Controller, d: &Deployment) -> Result<Arc<Deployment>, SyncError> {
+    pub(crate) fn update_deployment_status(&mut self, by: Controller, d: &Deployment) -> Result<Rc<Deployment>, SyncError> {
         self.begin_write(by)?;
         let old = self.get_deployment(&d.metadata.key())?;
         same_version(&old.metadata, &d.metadata, Resource::Deployments)?;
@@ -120,17 +120,17 @@ impl Cluster {
         self.replace_deployment(&old, new)
     }
 
-    fn replace_deployment(&mut self, old: &Arc<Deployment>, mut new: Deployment) -> Result<Arc<Deployment>, SyncError> {
+    fn replace_deployment(&mut self, old: &Rc<Deployment>, mut new: Deployment) -> Result<Rc<Deployment>, SyncError> {
         new.metadata.resource_version = old.metadata.resource_version;
         let key = old.metadata.key();
         if new != **old {
-            self.commit(Resource::Deployments, key.clone(), Some(Object::Deployment(Arc::new(new))));
+            self.commit(Resource::Deployments, key.clone(), Some(Object::Deployment(Rc::new(new))));
         }
         self.get_deployment(&key)
     }
 
     /// Fails with NotFound.
-    pub(crate) fn get_deployment(&self, key: &str) -> Result<Arc<Deployment>, SyncError> {
+    pub(crate) fn get_deployment(&self, key: &str) -> Result<Rc<Deployment>, SyncError> {
         let missing = || not_found(Resource::Deployments, key);
         self.store.deployment(key).cloned().ok_or_else(missing)
     }

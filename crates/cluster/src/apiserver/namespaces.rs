@@ -10,7 +10,7 @@ use crate::object::{Object, Resource, Unstructured};
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::value::Value;
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Cluster {
     /// Creates `default` and `kube-system`, and `kube-node-lease` if nodes can fail.
@@ -24,7 +24,7 @@ impl Cluster {
                 ("spec", Value::map([("finalizers", Value::from(vec![Value::from("kubernetes")]))])),
                 ("status", Value::map([("phase", Value::from("Active"))])),
             ]);
-            self.create_object(Resource::Namespaces, Object::Unstructured(Arc::new(Unstructured { metadata, value })));
+            self.create_object(Resource::Namespaces, Object::Unstructured(Rc::new(Unstructured { metadata, value })));
         }
     }
 
@@ -40,7 +40,7 @@ impl Cluster {
         let now = self.now().api();
         let mut new = old.clone();
         if let Object::Unstructured(stored) = &mut new {
-            let stored = Arc::make_mut(stored);
+            let stored = Rc::make_mut(stored);
             stored.metadata.deletion_timestamp.get_or_insert(now);
             stored.value.entry("status").set("phase", Value::from("Terminating"));
         }

@@ -18,7 +18,7 @@ use rollscope_api::pod::{Pod, PodCondition, PodSpec, PodStatus};
 use rollscope_api::validation;
 use rollscope_api::value::Value;
 use std::collections::VecDeque;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The number of generated names to try before AlreadyExists is returned. Models `maxNameGenerationCreateAttempts`.
 const NAME_ATTEMPTS: usize = 8;
@@ -29,13 +29,13 @@ const SORTED_ALPHANUMS: &[u8; 27] = b"2456789bcdfghjklmnpqrstvwxz";
 /// The Pod specs that were prepared last. Pods of one template share one prepared spec.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PreparedSpecs {
-    latest: VecDeque<Arc<Prepared>>,
+    latest: VecDeque<Rc<Prepared>>,
 }
 
 #[derive(Debug)]
 struct Prepared {
-    given: Arc<PodSpec>,
-    spec: Arc<PodSpec>,
+    given: Rc<PodSpec>,
+    spec: Rc<PodSpec>,
     errors: Vec<FieldError>,
 }
 
@@ -44,7 +44,7 @@ impl PreparedSpecs {
 
     /// Applies the defaults that only Pods have, adds default tolerations and validates the result. A template's spec may
     /// contain fields that are invalid in a Pod.
-    fn prepare(&mut self, given: &Arc<PodSpec>) -> Arc<Prepared> {
+    fn prepare(&mut self, given: &Rc<PodSpec>) -> Rc<Prepared> {
         if let Some(known) = self.latest.iter().find(|known| known.given == *given) {
             return known.clone();
         }
@@ -53,7 +53,7 @@ impl PreparedSpecs {
         defaults::pod(&mut pod);
         let spec = with_default_tolerations(pod.get("spec").cloned().unwrap_or_default());
         pod.set("spec", spec.clone());
-        let prepared = Arc::new(Prepared { given: given.clone(), spec: Arc::new(PodSpec::new(spec)), errors: validation::pod(&pod) });
+        let prepared = Rc::new(Prepared { given: given.clone(), spec: Rc::new(PodSpec::new(spec)), errors: validation::pod(&pod) });
         self.latest.truncate(PreparedSpecs::KEPT - 1);
         self.latest.push_front(prepared.clone());
         prepared
@@ -62,7 +62,7 @@ impl PreparedSpecs {
 
 impl Cluster {
     /// Fails as [`create_pod_object`] does.
-    pub(crate) fn create_pod(&mut self, by: Controller, pod: &Pod) -> Result<Arc<Pod>, SyncError> {
+    pub(crate) fn create_pod(&mut self, by: Controller, pod: &Pod) -> Result<Rc<Pod>, SyncError> {
         self.begin_write(by)?;
         Ok(create_pod_object(self, pod)?)
     }
@@ -86,7 +86,7 @@ impl Cluster {
             reason: "",
             message: EcoString::new(),
         });
-        self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Arc::new(pod))));
+        self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Rc::new(pod))));
     }
 
     /// Updates a Pod's status as its kubelet does, unless nothing changes.
@@ -96,14 +96,14 @@ impl Cluster {
         new.status.observed_generation = new.metadata.generation;
         change(&mut new);
         if new.status != old.status {
-            self.commit(Resource::Pods, key, Some(Object::Pod(Arc::new(new))));
+            self.commit(Resource::Pods, key, Some(Object::Pod(Rc::new(new))));
         }
     }
 }
 
 /// Admits and stores a Pod. Fails with NotFound, Invalid, AlreadyExists, or Forbidden if a quota is exceeded. Models
 /// `Store.createWithGenerateNameRetry`.
-pub(crate) fn create_pod_object(cluster: &mut Cluster, pod: &Pod) -> Result<Arc<Pod>, ApiError> {
+pub(crate) fn create_pod_object(cluster: &mut Cluster, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
     let attempts = if pod.metadata.name.is_empty() { NAME_ATTEMPTS } else { 1 };
     for _ in 1..attempts {
         match try_to_create(cluster, pod) {
@@ -114,13 +114,13 @@ pub(crate) fn create_pod_object(cluster: &mut Cluster, pod: &Pod) -> Result<Arc<
     try_to_create(cluster, pod)
 }
 
-fn try_to_create(cluster: &mut Cluster, pod: &Pod) -> Result<Arc<Pod>, ApiError> {
+fn try_to_create(cluster: &mut Cluster, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
     let pod = admit_pod(cluster, pod.clone())?;
     let key = pod.metadata.key();
     if cluster.store().pod(&key).is_some() {
         return Err(ApiError::already_exists("pods", &pod.metadata.name));
     }
-    let change = cluster.commit(Resource::Pods, key, Some(Object::Pod(Arc::new(pod))));
+    let change = cluster.commit(Resource::Pods, key, Some(Object::Pod(Rc::new(pod))));
     let stored = change.new.as_ref().and_then(Object::as_pod).expect("a Pod was written");
     Ok(stored.clone())
 }
@@ -245,5 +245,5 @@ pub(crate) fn disrupt_pod(cluster: &mut Cluster, key: &str, disruption: Disrupti
         Some(i) => pod.status.conditions.make_mut()[i] = condition,
         None => pod.status.conditions.push(condition),
     }
-    cluster.replace_object(Resource::Pods, &Object::Pod(old), Object::Pod(Arc::new(pod)));
+    cluster.replace_object(Resource::Pods, &Object::Pod(old), Object::Pod(Rc::new(pod)));
 }

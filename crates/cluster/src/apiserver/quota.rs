@@ -11,7 +11,7 @@ use rollscope_api::pod::{Pod, PodPhase, PodSpec};
 use rollscope_api::quantity::{Format, Quantity};
 use rollscope_api::value::Value;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Quantities by resource name. Models `v1.ResourceList`.
 type ResourceList = BTreeMap<String, Quantity>;
@@ -62,13 +62,13 @@ fn exceeded<'a>(requested: &'a ResourceList, used: &ResourceList, hard: &Resourc
 fn namespace_usage(store: &Store, namespace: &str) -> ResourceList {
     let mut used = ResourceList::new();
     // Neighbouring Pods usually share their spec, and so their usage.
-    let mut last: Option<(&Arc<PodSpec>, ResourceList)> = None;
+    let mut last: Option<(&Rc<PodSpec>, ResourceList)> = None;
     for pod in store.list_in(Resource::Pods, namespace).filter_map(Object::as_pod) {
         if matches!(pod.status.phase, PodPhase::Succeeded | PodPhase::Failed) {
             continue;
         }
         let usage = match last.take() {
-            Some((spec, usage)) if Arc::ptr_eq(spec, &pod.spec) => usage,
+            Some((spec, usage)) if Rc::ptr_eq(spec, &pod.spec) => usage,
             _ => pod_usage(pod),
         };
         add_all(&mut used, &usage);

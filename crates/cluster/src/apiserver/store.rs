@@ -11,7 +11,7 @@ use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// `namespace/name`, or `name` for cluster-scoped objects. Sorts like URL paths.
 pub type Key = EcoString;
@@ -65,36 +65,36 @@ impl Store {
             .map(|(_, object)| object)
     }
 
-    pub fn deployment(&self, key: &str) -> Option<&Arc<Deployment>> {
+    pub fn deployment(&self, key: &str) -> Option<&Rc<Deployment>> {
         match self.get(Resource::Deployments, key)? {
             Object::Deployment(object) => Some(object),
             _ => None,
         }
     }
 
-    pub fn replica_set(&self, key: &str) -> Option<&Arc<ReplicaSet>> {
+    pub fn replica_set(&self, key: &str) -> Option<&Rc<ReplicaSet>> {
         match self.get(Resource::ReplicaSets, key)? {
             Object::ReplicaSet(object) => Some(object),
             _ => None,
         }
     }
 
-    pub fn pod(&self, key: &str) -> Option<&Arc<Pod>> {
+    pub fn pod(&self, key: &str) -> Option<&Rc<Pod>> {
         self.get(Resource::Pods, key)?.as_pod()
     }
 
-    pub fn node(&self, name: &str) -> Option<&Arc<Node>> {
+    pub fn node(&self, name: &str) -> Option<&Rc<Node>> {
         match self.get(Resource::Nodes, name)? {
             Object::Node(object) => Some(object),
             _ => None,
         }
     }
 
-    pub fn pods(&self) -> impl Iterator<Item = &Arc<Pod>> {
+    pub fn pods(&self) -> impl Iterator<Item = &Rc<Pod>> {
         self.list(Resource::Pods).filter_map(Object::as_pod)
     }
 
-    pub fn nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
+    pub fn nodes(&self) -> impl Iterator<Item = &Rc<Node>> {
         self.list(Resource::Nodes).filter_map(|object| match object {
             Object::Node(node) => Some(node),
             _ => None,

@@ -20,7 +20,7 @@ use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::{Map, Value};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The URL of an object.
 #[derive(Clone, Copy, Debug)]
@@ -144,23 +144,23 @@ fn to_object(resource: Resource, value: &Value, metadata: ObjectMeta, old: Optio
         (Resource::Deployments, old) => {
             let status = old.and_then(|old| if let Object::Deployment(old) = old { Some(old.status.clone()) } else { None });
             let new = Deployment::from_value(value);
-            Object::Deployment(Arc::new(Deployment { metadata, status: status.unwrap_or_default(), ..new }))
+            Object::Deployment(Rc::new(Deployment { metadata, status: status.unwrap_or_default(), ..new }))
         }
         (Resource::ReplicaSets, old) => {
             let status = old.and_then(|old| if let Object::ReplicaSet(old) = old { Some(old.status.clone()) } else { None });
             let new = ReplicaSet::from_value(value);
-            Object::ReplicaSet(Arc::new(ReplicaSet { metadata, status: status.unwrap_or_default(), ..new }))
+            Object::ReplicaSet(Rc::new(ReplicaSet { metadata, status: status.unwrap_or_default(), ..new }))
         }
         (Resource::Pods, old) => {
             let status = old.and_then(Object::as_pod).map(|old| old.status.clone());
-            Object::Pod(Arc::new(Pod { metadata, status: status.unwrap_or_default(), ..Pod::from_value(value) }))
+            Object::Pod(Rc::new(Pod { metadata, status: status.unwrap_or_default(), ..Pod::from_value(value) }))
         }
         (Resource::Nodes, old) => {
             let old = old.and_then(|old| if let Object::Node(old) = old { Some(&**old) } else { None });
-            Object::Node(Arc::new(Node { metadata, ..Node::from_value(value, old) }))
+            Object::Node(Rc::new(Node { metadata, ..Node::from_value(value, old) }))
         }
         (Resource::Events, _) => return Err(ApiError::method_not_supported("events", "write")),
-        (_, old) => Object::Unstructured(Arc::new(Unstructured { metadata, value: stored_value(resource, value, old) })),
+        (_, old) => Object::Unstructured(Rc::new(Unstructured { metadata, value: stored_value(resource, value, old) })),
     })
 }
 
@@ -300,7 +300,7 @@ fn prepare_for_update(resource: Resource, value: &Value, metadata: ObjectMeta, o
         && resource == Resource::Namespaces
         && let Some(spec) = old.value.get("spec")
     {
-        Arc::make_mut(new).value.set("spec", spec.clone());
+        Rc::make_mut(new).value.set("spec", spec.clone());
     }
     let grows = match (&new, old) {
         (Object::Deployment(new), Object::Deployment(old)) => new.spec != old.spec || new.metadata.annotations != old.metadata.annotations,
@@ -318,18 +318,18 @@ fn prepare_for_status_update(resource: Resource, value: &Value, metadata: Object
         Object::Deployment(old) => {
             let metadata = ObjectMeta { labels: old.metadata.labels.clone(), ..metadata };
             let status = Deployment::from_value(value).status;
-            Object::Deployment(Arc::new(Deployment { metadata, spec: old.spec.clone(), status }))
+            Object::Deployment(Rc::new(Deployment { metadata, spec: old.spec.clone(), status }))
         }
         Object::ReplicaSet(old) => {
             let status = ReplicaSet::from_value(value).status;
-            Object::ReplicaSet(Arc::new(ReplicaSet { metadata, spec: old.spec.clone(), status }))
+            Object::ReplicaSet(Rc::new(ReplicaSet { metadata, spec: old.spec.clone(), status }))
         }
         Object::Unstructured(old) => {
             let mut stored = Unstructured { metadata, value: old.value.clone() };
             if let Some(status) = value.get("status") {
                 stored.value.set("status", status.clone());
             }
-            Object::Unstructured(Arc::new(stored))
+            Object::Unstructured(Rc::new(stored))
         }
         Object::Pod(_) | Object::Node(_) | Object::Event(_) => {
             return Err(ApiError::method_not_supported(&format!("{}/status", resource.info().plural), "patch"));

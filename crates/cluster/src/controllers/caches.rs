@@ -13,12 +13,12 @@ use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub struct Caches {
-    pub deployments: BTreeMap<Key, Arc<Deployment>>,
-    pub replica_sets: BTreeMap<Key, Arc<ReplicaSet>>,
+    pub deployments: BTreeMap<Key, Rc<Deployment>>,
+    pub replica_sets: BTreeMap<Key, Rc<ReplicaSet>>,
     pub pods: PodIndex,
     /// The resource version of the last Pod delivered. Models `LastStoreSyncResourceVersion`.
     pub pods_seen: u64,
@@ -50,7 +50,7 @@ impl Caches {
     }
 
     /// Returns the ReplicaSets of a namespace in order of creation.
-    pub fn replica_sets_in(&self, namespace: &str) -> Vec<Arc<ReplicaSet>> {
+    pub fn replica_sets_in(&self, namespace: &str) -> Vec<Rc<ReplicaSet>> {
         let mut list: Vec<_> = self.replica_sets.values().filter(|rs| rs.metadata.namespace == namespace).cloned().collect();
         list.sort_by_key(|rs| rs.metadata.uid);
         list
@@ -63,7 +63,7 @@ pub struct GroupKey {
     /// The UID of the controlling owner, or 0 if there is none.
     pub controller: Uid,
     pub namespace: EcoString,
-    pub labels: Arc<Labels>,
+    pub labels: Rc<Labels>,
 }
 
 impl GroupKey {
@@ -79,7 +79,7 @@ impl GroupKey {
 impl Ord for GroupKey {
     fn cmp(&self, other: &GroupKey) -> Ordering {
         // The Pods of one template share their labels.
-        let by_labels = || if Arc::ptr_eq(&self.labels, &other.labels) { Ordering::Equal } else { self.labels.cmp(&other.labels) };
+        let by_labels = || if Rc::ptr_eq(&self.labels, &other.labels) { Ordering::Equal } else { self.labels.cmp(&other.labels) };
         (self.controller, &self.namespace).cmp(&(other.controller, &other.namespace)).then_with(by_labels)
     }
 }
@@ -94,7 +94,7 @@ impl PartialOrd for GroupKey {
 #[derive(Clone, Debug, Default)]
 pub struct PodGroup {
     /// In order of creation.
-    pub pods: BTreeMap<Uid, Arc<Pod>>,
+    pub pods: BTreeMap<Uid, Rc<Pod>>,
     /// Pods that have not ended and are not being deleted.
     pub active: i32,
     /// Pods that are being deleted and have not ended.
@@ -119,7 +119,7 @@ impl PodIndex {
         self.groups.range(first..).take_while(move |(key, _)| key.controller == controller)
     }
 
-    fn insert(&mut self, pod: &Arc<Pod>) {
+    fn insert(&mut self, pod: &Rc<Pod>) {
         self.groups.entry(GroupKey::of(pod)).or_default().add(pod);
     }
 
@@ -133,7 +133,7 @@ impl PodIndex {
         }
     }
 
-    fn replace(&mut self, old: &Pod, new: &Arc<Pod>) {
+    fn replace(&mut self, old: &Pod, new: &Rc<Pod>) {
         let group_key = GroupKey::of(new);
         if group_key != GroupKey::of(old) {
             self.remove(old);
@@ -144,7 +144,7 @@ impl PodIndex {
 
 impl PodGroup {
     /// Adds a Pod, or replaces its earlier version.
-    fn add(&mut self, pod: &Arc<Pod>) {
+    fn add(&mut self, pod: &Rc<Pod>) {
         let old = self.pods.insert(pod.metadata.uid, pod.clone());
         let (before, now) = (old.as_deref().map(Counted::new), Some(Counted::new(pod)));
         if before != now {

@@ -17,7 +17,7 @@ use rollscope_api::pod::Pod;
 use rollscope_api::time::Time;
 use rollscope_api::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 const NODE_MONITOR_PERIOD: Duration = Duration::from_secs(5);
@@ -208,7 +208,7 @@ impl Cluster {
 
     /// Registers new nodes and forgets deleted ones. Models `classifyNodes` and the use of its result in
     /// `monitorNodeHealth`.
-    fn classify_nodes(&mut self, nodes: &[Arc<Node>]) {
+    fn classify_nodes(&mut self, nodes: &[Rc<Node>]) {
         for node in nodes {
             let name = &node.metadata.name;
             if !self.node_controllers.known_nodes.contains_key(name) {
@@ -228,7 +228,7 @@ impl Cluster {
     }
 
     /// Checks one node. Returns whether it is Ready. Models `updateNodeFunc` in `monitorNodeHealth`.
-    fn monitor_node(&mut self, node: &Arc<Node>) -> bool {
+    fn monitor_node(&mut self, node: &Rc<Node>) -> bool {
         let was_ready = node.is_ready();
         let pods = pods_of_node(&self.store, &node.metadata.name);
         let now_ready = self.try_update_node_health(node);
@@ -249,7 +249,7 @@ impl Cluster {
 
     /// Sets the conditions of a node to Unknown if its last heartbeat is too old. Returns whether it is Ready afterwards.
     /// Models `tryUpdateNodeHealth`.
-    fn try_update_node_health(&mut self, node: &Arc<Node>) -> bool {
+    fn try_update_node_health(&mut self, node: &Rc<Node>) -> bool {
         let now = self.now;
         let name = &node.metadata.name;
         let heartbeat = node.condition("Ready").map(|c| c.last_heartbeat_time).unwrap_or_default();
@@ -282,14 +282,14 @@ impl Cluster {
     }
 
     /// Sets the Pods of an unreachable node to not Ready. Models `MarkPodsNotReady`.
-    fn mark_pods_not_ready(&mut self, pods: &[Arc<Pod>]) {
+    fn mark_pods_not_ready(&mut self, pods: &[Rc<Pod>]) {
         for old in pods {
             let mut pod = Pod::clone(old);
             let Some(ready) = pod.status.conditions.make_mut().iter_mut().find(|c| c.kind == "Ready" && c.status) else { continue };
             ready.status = false;
             ready.last_transition_time = Some(self.now.api());
             pod.status.round_times();
-            self.replace_object(Resource::Pods, &Object::Pod(old.clone()), Object::Pod(Arc::new(pod)));
+            self.replace_object(Resource::Pods, &Object::Pod(old.clone()), Object::Pod(Rc::new(pod)));
             let object = involved(Resource::Pods, &old.metadata);
             let message = "Node is not ready".into();
             self.record_node_controller_event(NewEvent {
@@ -304,7 +304,7 @@ impl Cluster {
 
     /// Adjusts the rate for tainting nodes if the share of nodes that are not Ready has changed. Models `ComputeZoneState`
     /// and `handleDisruption`.
-    fn handle_disruption(&mut self, nodes: &[Arc<Node>], ready: usize) {
+    fn handle_disruption(&mut self, nodes: &[Rc<Node>], ready: usize) {
         let now = self.now;
         let not_ready = nodes.len() - ready;
         let state = match (ready, not_ready) {
@@ -372,8 +372,8 @@ impl Cluster {
         self.write_node(&node, new);
     }
 
-    fn write_node(&mut self, old: &Arc<Node>, new: Node) {
-        self.replace_object(Resource::Nodes, &Object::Node(old.clone()), Object::Node(Arc::new(new)));
+    fn write_node(&mut self, old: &Rc<Node>, new: Node) {
+        self.replace_object(Resource::Nodes, &Object::Node(old.clone()), Object::Node(Rc::new(new)));
     }
 
     /// Models `RecordNodeEvent` and `RecordNodeStatusChange`.
@@ -392,15 +392,15 @@ impl Cluster {
 }
 
 /// Returns all nodes in order of creation.
-fn nodes_in_order(store: &Store) -> Vec<Arc<Node>> {
-    let mut nodes: Vec<Arc<Node>> = store.nodes().cloned().collect();
+fn nodes_in_order(store: &Store) -> Vec<Rc<Node>> {
+    let mut nodes: Vec<Rc<Node>> = store.nodes().cloned().collect();
     nodes.sort_by_key(|node| node.metadata.uid);
     nodes
 }
 
 /// Returns the Pods of a node in order of creation.
-pub(super) fn pods_of_node(store: &Store, node: &str) -> Vec<Arc<Pod>> {
-    let mut pods: Vec<Arc<Pod>> = store.pods().filter(|pod| *pod.node_name == *node).cloned().collect();
+pub(super) fn pods_of_node(store: &Store, node: &str) -> Vec<Rc<Pod>> {
+    let mut pods: Vec<Rc<Pod>> = store.pods().filter(|pod| *pod.node_name == *node).cloned().collect();
     pods.sort_by_key(|pod| pod.metadata.uid);
     pods
 }

@@ -7,7 +7,7 @@ use crate::injection::{Injection, PodAction};
 use rollscope_api::labels::Selector;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{ContainerState, Pod, PodPhase};
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Cluster {
     /// Applies a failure. Returns the number of Pods that it acted on, or 0 if it is not about Pods.
@@ -22,7 +22,7 @@ impl Cluster {
                 0
             }
             Injection::Image { name, becomes, also_starting } => {
-                self.nodes.images.insert(name.clone(), Arc::new(becomes.clone()));
+                self.nodes.images.insert(name.clone(), Rc::new(becomes.clone()));
                 if *also_starting {
                     self.start_again(name);
                 }
@@ -70,7 +70,7 @@ impl Cluster {
 
     fn inject_pods(&mut self, pods: &[Uid], action: PodAction) {
         for &uid in pods {
-            let Some(state) = self.nodes.pods.get_mut(&uid).map(Arc::make_mut) else { continue };
+            let Some(state) = self.nodes.pods.get_mut(&uid).map(Rc::make_mut) else { continue };
             let key = state.key.clone();
             match action {
                 PodAction::Crash => {
@@ -114,7 +114,7 @@ impl Cluster {
 
     /// Sets how containers of an image behave that start from now on.
     pub fn describe_image(&mut self, image: &str, behaviour: ImageBehaviour) {
-        self.nodes.images.insert(image.to_string(), Arc::new(behaviour));
+        self.nodes.images.insert(image.to_string(), Rc::new(behaviour));
     }
 
     /// Returns whether any Pod was created whose behaviour this image determines.

@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use rollscope_api::meta::{Labels, ObjectMeta, Uid};
 use rollscope_api::node::{Node, NodeCondition};
 use rollscope_api::value::Value;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 const LEASE_NAMESPACE: &str = "kube-node-lease";
@@ -40,7 +40,7 @@ impl Cluster {
             }
             let now = self.now.api();
             let metadata =
-                ObjectMeta { name: name.as_str().into(), labels: Arc::new(labels), creation_timestamp: Some(now), ..ObjectMeta::default() };
+                ObjectMeta { name: name.as_str().into(), labels: Rc::new(labels), creation_timestamp: Some(now), ..ObjectMeta::default() };
             let (kind, status, reason, message) = HEALTHY[3];
             let ready = NodeCondition {
                 kind: kind.to_string(),
@@ -51,7 +51,7 @@ impl Cluster {
                 message: message.to_string(),
             };
             let node = Node { metadata, conditions: vec![ready], ..Node::default() };
-            self.create_object(Resource::Nodes, Object::Node(Arc::new(node)));
+            self.create_object(Resource::Nodes, Object::Node(Rc::new(node)));
             // Lower than the ranks of all Pods, which start at 0.
             let rank = i64::from(number) - (1 << 32);
             self.nodes.kubelets.insert(name.clone(), Kubelet { rank, ..Kubelet::default() });
@@ -71,7 +71,7 @@ impl Cluster {
             creation_timestamp: Some(self.now.api()),
             ..ObjectMeta::default()
         };
-        self.create_object(Resource::Leases, Object::Unstructured(Arc::new(Unstructured { metadata, value })));
+        self.create_object(Resource::Leases, Object::Unstructured(Rc::new(Unstructured { metadata, value })));
     }
 
     /// Renews the Lease and posts the status, as a kubelet does when it starts, and schedules the next heartbeats.
@@ -107,7 +107,7 @@ impl Cluster {
         if let Object::Unstructured(lease) = &old {
             let mut lease = Unstructured::clone(lease);
             lease.value.entry("spec").set("renewTime", Value::from(micro_time(self.now)));
-            self.replace_object(Resource::Leases, &old, Object::Unstructured(Arc::new(lease)));
+            self.replace_object(Resource::Leases, &old, Object::Unstructured(Rc::new(lease)));
         }
     }
 
@@ -127,7 +127,7 @@ impl Cluster {
             }
         };
         node.conditions = HEALTHY.iter().map(posted).collect();
-        self.replace_object(Resource::Nodes, &Object::Node(old), Object::Node(Arc::new(node)));
+        self.replace_object(Resource::Nodes, &Object::Node(old), Object::Node(Rc::new(node)));
     }
 
     /// Takes a node down or brings it back up. Does nothing if it is in that state already.

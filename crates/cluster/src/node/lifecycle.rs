@@ -7,7 +7,7 @@ use crate::cluster::Cluster;
 use ecow::{EcoString, eco_format};
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{ContainerState, ContainerStatus, PodPhase, Terminated};
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 const FIRST_PULL: Duration = Duration::from_secs(1);
@@ -49,11 +49,11 @@ impl Cluster {
     }
 
     pub(super) fn pod_state(&mut self, uid: Uid) -> &mut PodState {
-        Arc::make_mut(self.nodes.pods.get_mut(&uid).expect("events of deleted Pods are void"))
+        Rc::make_mut(self.nodes.pods.get_mut(&uid).expect("events of deleted Pods are void"))
     }
 
     /// Gives the Pod's containers the current behaviour of their image.
-    fn update_behaviour(&mut self, uid: Uid) -> Arc<ImageBehaviour> {
+    fn update_behaviour(&mut self, uid: Uid) -> Rc<ImageBehaviour> {
         let image = self.nodes.behaviour(&self.nodes.pods[&uid].image_name);
         self.pod_state(uid).image = image.clone();
         image

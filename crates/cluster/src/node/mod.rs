@@ -25,22 +25,22 @@ use rollscope_api::meta::Uid;
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 #[derive(Clone, Debug)]
 pub(crate) struct NodeModel {
-    images: BTreeMap<String, Arc<ImageBehaviour>>,
+    images: BTreeMap<String, Rc<ImageBehaviour>>,
     main_container: MainContainer,
     heartbeats: bool,
     /// Shared between clones of the cluster, like the Pods themselves.
-    pods: BTreeMap<Uid, Arc<PodState>>,
+    pods: BTreeMap<Uid, Rc<PodState>>,
     /// Pods that have not been tried yet.
     new_pods: Vec<Uid>,
     /// Pods that no node could take.
     unschedulable_pods: Vec<Uid>,
     /// All nodes, in the order in which they get Pods.
-    in_turn: Vec<Arc<Node>>,
+    in_turn: Vec<Rc<Node>>,
     nodes_changed: bool,
     pods_created: u64,
     pods_created_by_image: BTreeMap<EcoString, u64>,
@@ -67,7 +67,7 @@ struct PodState {
     /// The image of the main container. All containers of a Pod behave alike.
     image_name: EcoString,
     /// The behaviour of the containers since their last start.
-    image: Arc<ImageBehaviour>,
+    image: Rc<ImageBehaviour>,
     /// The number of Pods with the same image created before this one.
     number_within_image: u64,
     /// Incremented to void the events that are scheduled.
@@ -119,7 +119,7 @@ enum NodeEventKind {
 impl NodeModel {
     pub(crate) fn new(config: &ClusterConfig) -> NodeModel {
         NodeModel {
-            images: config.images.iter().map(|(name, image)| (name.clone(), Arc::new(image.clone()))).collect(),
+            images: config.images.iter().map(|(name, image)| (name.clone(), Rc::new(image.clone()))).collect(),
             main_container: config.main_container,
             heartbeats: config.nodes_fail,
             pods: BTreeMap::new(),
@@ -141,7 +141,7 @@ impl NodeModel {
     }
 
     /// Returns how containers of an image behave that start now.
-    fn behaviour(&self, image: &str) -> Arc<ImageBehaviour> {
+    fn behaviour(&self, image: &str) -> Rc<ImageBehaviour> {
         self.images.get(image).cloned().unwrap_or_default()
     }
 
@@ -210,13 +210,13 @@ impl NodeModel {
         };
         *seen += 1;
         self.pods_created += 1;
-        self.pods.insert(pod.metadata.uid, Arc::new(state));
+        self.pods.insert(pod.metadata.uid, Rc::new(state));
         self.new_pods.push(pod.metadata.uid);
     }
 
     /// Voids all events of a bound Pod that is being deleted, and schedules its removal.
     fn begin_termination(&mut self, pod: &Pod, now: SimTime) {
-        let Some(state) = self.pods.get_mut(&pod.metadata.uid).map(Arc::make_mut) else { return };
+        let Some(state) = self.pods.get_mut(&pod.metadata.uid).map(Rc::make_mut) else { return };
         let grace = pod.metadata.deletion_grace_period_seconds.and_then(|seconds| u64::try_from(seconds).ok());
         let wait = grace.map_or(state.image.terminate, |seconds| state.image.terminate.min(Duration::from_secs(seconds)));
         state.terminating = true;

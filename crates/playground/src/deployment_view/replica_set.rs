@@ -10,19 +10,19 @@ use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::controllers::deployment::util::replica_sets::POD_TEMPLATE_HASH;
 use rollscope_cluster::trace::Step;
 use rollscope_words::Language;
-use std::sync::Arc;
+use std::rc::Rc;
 
 pub(super) fn replica_set_view(
     context: ViewContext<'_>,
     min_ready_seconds: i32,
     is_new: bool,
     rs: &ReplicaSet,
-    pods: &[&Arc<Pod>],
+    pods: &[&Rc<Pod>],
 ) -> ReplicaSetView {
     let action = context.last_action.filter(|step| concerns(step, rs));
     let is_chosen = |pod: &Pod| action.is_some_and(|step| created_or_deleted(step, &pod.metadata));
     let min_ready_seconds = min_ready_seconds.max(0) as u32;
-    let view = |pod: &&Arc<Pod>| pod_view(context.cluster, pod, min_ready_seconds, is_chosen(pod));
+    let view = |pod: &&Rc<Pod>| pod_view(context.cluster, pod, min_ready_seconds, is_chosen(pod));
     let mut pods: Vec<PodView> = pods.iter().filter_map(view).collect();
     sort_pods(&mut pods);
     let image = context.cluster.main_container().image_of_replica_set(rs).to_string();

@@ -9,7 +9,7 @@ use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::object::{Object, Resource};
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Returns a view of a nameless Deployment that has them all. Pods without a ReplicaSet are in its last one, which is nameless too.
 pub(crate) fn unowned_view(context: ViewContext<'_>) -> Option<DeploymentView> {
@@ -18,16 +18,16 @@ pub(crate) fn unowned_view(context: ViewContext<'_>) -> Option<DeploymentView> {
         Object::ReplicaSet(rs) => Some(rs),
         _ => None,
     });
-    let all: Vec<&Arc<ReplicaSet>> = all.collect();
-    let has_no_deployment = |rs: &&&Arc<ReplicaSet>| match rs.metadata.controller_of() {
+    let all: Vec<&Rc<ReplicaSet>> = all.collect();
+    let has_no_deployment = |rs: &&&Rc<ReplicaSet>| match rs.metadata.controller_of() {
         Some(owner) => store.deployment(&format!("{}/{}", rs.metadata.namespace, owner.name)).is_none(),
         None => true,
     };
-    let unowned: Vec<&Arc<ReplicaSet>> = all.iter().filter(has_no_deployment).copied().collect();
+    let unowned: Vec<&Rc<ReplicaSet>> = all.iter().filter(has_no_deployment).copied().collect();
     let mut replica_sets: Vec<ReplicaSetView> = Vec::new();
     if !unowned.is_empty() {
         let pods = pods_by_owner(context.cluster);
-        let view = |rs: &Arc<ReplicaSet>| {
+        let view = |rs: &Rc<ReplicaSet>| {
             let pods = pods.get(&rs.metadata.uid).map(Vec::as_slice).unwrap_or_default();
             replica_set_view(context, rs.spec.min_ready_seconds, false, rs, pods)
         };
@@ -35,7 +35,7 @@ pub(crate) fn unowned_view(context: ViewContext<'_>) -> Option<DeploymentView> {
         name_replica_sets(&mut replica_sets);
     }
     let uids: BTreeSet<Uid> = all.iter().map(|rs| rs.metadata.uid).collect();
-    let has_no_replica_set = |pod: &&Arc<Pod>| pod.metadata.controller_of().is_none_or(|owner| !uids.contains(&owner.uid));
+    let has_no_replica_set = |pod: &&Rc<Pod>| pod.metadata.controller_of().is_none_or(|owner| !uids.contains(&owner.uid));
     let mut pods: Vec<PodView> =
         store.pods().filter(has_no_replica_set).filter_map(|pod| pod_view(context.cluster, pod, 0, false)).collect();
     if !pods.is_empty() {

@@ -15,13 +15,13 @@ use rollscope_cluster::controllers::replica_set::decision::ReplicaSetDecision;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Decision, Rule, Step, StepKind};
 use rollscope_words::{Language, key};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// What happened, and why. The reason may be empty.
 type Headline = (Vec<Piece>, Vec<Piece>);
 
 /// Returns `None` as long as the controllers have done nothing.
-pub(crate) fn why(cluster: &Cluster, steps: &[Arc<Step>], deployments: &[DeploymentView], language: Language) -> Option<WhyView> {
+pub(crate) fn why(cluster: &Cluster, steps: &[Rc<Step>], deployments: &[DeploymentView], language: Language) -> Option<WhyView> {
     let writer = Writer { deployments, language };
     let last = steps.iter().rposition(|step| step.acted || milestone(step).is_some())?;
     let at = steps[last].at;
@@ -64,7 +64,7 @@ fn subject(step: &Step, writer: Writer<'_>) -> String {
 }
 
 /// Returns the decisions of the Deployment controller.
-fn deployment_rules(steps: &[Arc<Step>]) -> impl DoubleEndedIterator<Item = &DeploymentDecision> {
+fn deployment_rules(steps: &[Rc<Step>]) -> impl DoubleEndedIterator<Item = &DeploymentDecision> {
     steps.iter().flat_map(|step| &step.decisions).filter_map(|decision| match &decision.rule {
         Rule::Deployment(rule) => Some(rule),
         Rule::ReplicaSet(_) => None,
@@ -79,7 +79,7 @@ fn milestone(step: &Step) -> Option<&Decision> {
     })
 }
 
-fn explain_milestone(decision: &Decision, instant: &[Arc<Step>], writer: Writer<'_>) -> Option<Headline> {
+fn explain_milestone(decision: &Decision, instant: &[Rc<Step>], writer: Writer<'_>) -> Option<Headline> {
     let deployment = writer.deployments.iter().find(|deployment| deployment.key == *decision.object);
     let new = deployment.and_then(|deployment| deployment.replica_sets.iter().find(|rs| rs.is_new));
     match &decision.rule {
@@ -141,7 +141,7 @@ fn returned(rule: &DeploymentDecision, writer: Writer<'_>) -> Option<Vec<Piece>>
 }
 
 /// Explains all that the Deployment controller has changed in an instant. Returns `None` if that is nothing.
-fn explain_deployment(instant: &[Arc<Step>], writer: Writer<'_>) -> Option<Headline> {
+fn explain_deployment(instant: &[Rc<Step>], writer: Writer<'_>) -> Option<Headline> {
     let explained = |kind: Kind| {
         let decisions = instant.iter().flat_map(|step| &step.decisions);
         decisions.filter_map(move |decision| {
@@ -211,9 +211,9 @@ fn explain_step(step: &Step, writer: Writer<'_>) -> Headline {
 }
 
 /// Says why the Deployment controller has not done more for a Deployment, with the decisions behind it. Both are empty if nothing prevented it.
-fn limit(steps: &[Arc<Step>], deployment: &str, writer: Writer<'_>) -> (Vec<Piece>, Vec<WhyDecision>) {
-    let is_sync = |step: &&Arc<Step>| step.kind == StepKind::Sync(Controller::Deployment) && !step.decisions.is_empty();
-    let is_own = |step: &&Arc<Step>| deployment.is_empty() || step.key == deployment;
+fn limit(steps: &[Rc<Step>], deployment: &str, writer: Writer<'_>) -> (Vec<Piece>, Vec<WhyDecision>) {
+    let is_sync = |step: &&Rc<Step>| step.kind == StepKind::Sync(Controller::Deployment) && !step.decisions.is_empty();
+    let is_own = |step: &&Rc<Step>| deployment.is_empty() || step.key == deployment;
     let Some(last) = steps.iter().rev().filter(is_sync).find(is_own) else { return Default::default() };
     let obstacles: Vec<WhyDecision> =
         explain_all(last, writer).into_iter().filter(|(kind, _)| *kind == Kind::Blocked).map(|(_, decision)| decision).collect();

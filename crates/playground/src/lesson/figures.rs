@@ -4,7 +4,7 @@ use super::measure::{Measure, Value};
 use crate::branch::{Branch, HORIZON};
 use crate::series::{DeploymentSample, Sample};
 use rollscope_cluster::time::SimTime;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// The moment at which a section starts.
@@ -87,9 +87,9 @@ impl Changes {
 
 /// Returns when the first Pod changes from a time on, or the Deployment has something to do. That is later than the change if a node goes
 /// down, and `None` if only maxSurge was changed, for example.
-fn rollout_begins_at(samples: &[Arc<Sample>], from: SimTime) -> Option<SimTime> {
+fn rollout_begins_at(samples: &[Rc<Sample>], from: SimTime) -> Option<SimTime> {
     let (before, after) = samples.split_at(samples.partition_point(|sample| sample.at < from));
-    let counts = |sample: &Arc<Sample>| sample.deployments.iter().map(|d| (d.pods, d.available, d.terminating)).collect::<Vec<_>>();
+    let counts = |sample: &Rc<Sample>| sample.deployments.iter().map(|d| (d.pods, d.available, d.terminating)).collect::<Vec<_>>();
     let counts_before = before.last().map(counts);
     after.iter().find(|sample| !is_complete(sample) || Some(counts(sample)) != counts_before).map(|sample| sample.at)
 }
@@ -99,13 +99,13 @@ pub(super) fn is_complete(sample: &Sample) -> bool {
 }
 
 /// Returns the samples from a time on, beginning with the one that holds at that time.
-fn samples_from(samples: &[Arc<Sample>], from: SimTime) -> &[Arc<Sample>] {
+fn samples_from(samples: &[Rc<Sample>], from: SimTime) -> &[Rc<Sample>] {
     &samples[samples.partition_point(|sample| sample.at <= from).saturating_sub(1)..]
 }
 
-fn count(samples: &[Arc<Sample>], from: SimTime, until: SimTime, complete_after: Option<Duration>) -> Figures {
+fn count(samples: &[Rc<Sample>], from: SimTime, until: SimTime, complete_after: Option<Duration>) -> Figures {
     let samples = || samples_from(samples, from).iter().take_while(|sample| sample.at <= until);
-    let total = |sample: &Arc<Sample>, count: fn(&DeploymentSample) -> u32| sample.deployments.iter().map(count).sum::<u32>();
+    let total = |sample: &Rc<Sample>, count: fn(&DeploymentSample) -> u32| sample.deployments.iter().map(count).sum::<u32>();
     Figures {
         most_pods: samples().map(|sample| total(sample, |d| d.pods)).max().unwrap_or(0),
         most_pods_with_leaving: samples().map(|sample| total(sample, |d| d.pods + d.terminating)).max().unwrap_or(0),

@@ -180,7 +180,7 @@ fn replica_set_sample(rs: &ReplicaSet, pods: PodCounts) -> ReplicaSetSample {
 }
 
 fn node_samples(cluster: &Cluster) -> Vec<NodeSample> {
-    let sample = |node: &std::sync::Arc<rollscope_api::node::Node>| {
+    let sample = |node: &std::rc::Rc<rollscope_api::node::Node>| {
         let mut taints: Vec<String> = node.taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();
         taints.sort();
         NodeSample {

@@ -14,14 +14,14 @@ use rollscope_cluster::controllers::deployment::util::conditions::TIMED_OUT_REAS
 use rollscope_cluster::controllers::deployment::util::replica_sets::find_new_replica_set;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Remembers the last count, and only examines Pods that have changed since. Few of a thousand Pods change in one instant.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PodCounter {
-    nodes: Vec<Arc<Node>>,
+    nodes: Vec<Rc<Node>>,
     /// Sorted by namespace and name.
-    pods: Vec<(Arc<Pod>, Class)>,
+    pods: Vec<(Rc<Pod>, Class)>,
 }
 
 /// How a Pod is counted, with the UID of its ReplicaSet. Valid until the Pod or its node changes.
@@ -39,7 +39,7 @@ enum Class {
 struct Counts<'a> {
     /// Index of the Deployment that owns it.
     deployment: usize,
-    replica_set: &'a Arc<ReplicaSet>,
+    replica_set: &'a Rc<ReplicaSet>,
     available: u32,
     /// Neither available nor terminating.
     unavailable: u32,
@@ -63,17 +63,17 @@ impl PodCounter {
     /// Keeps the classes of Pods that are still the same objects. Classifies all Pods again after a node has changed.
     fn classify_changed_pods(&mut self, cluster: &Cluster) {
         let store = cluster.store();
-        let same_nodes = self.nodes.len() == store.nodes().count() && self.nodes.iter().zip(store.nodes()).all(|(a, b)| Arc::ptr_eq(a, b));
+        let same_nodes = self.nodes.len() == store.nodes().count() && self.nodes.iter().zip(store.nodes()).all(|(a, b)| Rc::ptr_eq(a, b));
         if !same_nodes {
             self.nodes = store.nodes().cloned().collect();
             self.pods.clear();
         }
         let mut known = std::mem::take(&mut self.pods).into_iter().peekable();
         for pod in store.pods() {
-            if !known.peek().is_some_and(|(old, _)| Arc::ptr_eq(old, pod)) {
+            if !known.peek().is_some_and(|(old, _)| Rc::ptr_eq(old, pod)) {
                 while known.next_if(|(old, _)| sort_key(old) < sort_key(pod)).is_some() {}
             }
-            let unchanged = known.next_if(|(old, _)| Arc::ptr_eq(old, pod));
+            let unchanged = known.next_if(|(old, _)| Rc::ptr_eq(old, pod));
             self.pods.push(unchanged.unwrap_or_else(|| (pod.clone(), classify(cluster, pod))));
         }
     }
@@ -120,7 +120,7 @@ fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[&Counts<
     let is_late = d.status.conditions.iter().any(|condition| condition.reason == TIMED_OUT_REASON);
     let (key, generation) = (d.metadata.key().into(), d.metadata.generation);
     let mut sample = DeploymentSample { key, generation, complete: is_complete(d), is_late, ..DeploymentSample::default() };
-    let owned: Vec<Arc<ReplicaSet>> = replica_sets.iter().map(|counts| counts.replica_set.clone()).collect();
+    let owned: Vec<Rc<ReplicaSet>> = replica_sets.iter().map(|counts| counts.replica_set.clone()).collect();
     let new = find_new_replica_set(d, &owned);
     let mut active = 0;
     for counts in replica_sets {
@@ -136,7 +136,7 @@ fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[&Counts<
                 hue: hue(&rs.metadata),
                 version: version(cluster.main_container().image_of_replica_set(rs)),
                 pods,
-                is_new: new.as_ref().is_some_and(|new| Arc::ptr_eq(new, rs)),
+                is_new: new.as_ref().is_some_and(|new| Rc::ptr_eq(new, rs)),
             });
         }
     }

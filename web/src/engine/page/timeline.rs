@@ -15,7 +15,7 @@ use rollscope_playground::time_axis::TimeAxis;
 use rollscope_playground::view::{clock, version};
 use rollscope_words::{Language, key};
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// While time is played, the timeline is computed again after this many milliseconds.
 const PLAYED_STEP: u64 = 5_000;
@@ -81,7 +81,7 @@ pub(crate) struct TimelineSource {
     inputs: usize,
     actions: usize,
     samples: usize,
-    last_sample: Option<Arc<Sample>>,
+    last_sample: Option<Rc<Sample>>,
     shown: ShownTime,
     language: Language,
 }

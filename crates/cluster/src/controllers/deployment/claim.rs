@@ -10,17 +10,17 @@ use crate::object::Resource;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::OwnerReference;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Returns the ReplicaSets that belong to the Deployment after claiming, as they were cached. Models
 /// `getReplicaSetsForDeployment`.
-pub(super) fn get_replica_sets_for_deployment(cluster: &mut Cluster, d: &Deployment) -> Result<Vec<Arc<ReplicaSet>>, SyncError> {
+pub(super) fn get_replica_sets_for_deployment(cluster: &mut Cluster, d: &Deployment) -> Result<Vec<Rc<ReplicaSet>>, SyncError> {
     let all = cluster.controller(Controller::Deployment).caches.replica_sets_in(&d.metadata.namespace);
     claim_replica_sets(cluster, d, all)
 }
 
 /// Claims all ReplicaSets that it can, even if some fail. Models `ClaimReplicaSets`.
-fn claim_replica_sets(cluster: &mut Cluster, d: &Deployment, all: Vec<Arc<ReplicaSet>>) -> Result<Vec<Arc<ReplicaSet>>, SyncError> {
+fn claim_replica_sets(cluster: &mut Cluster, d: &Deployment, all: Vec<Rc<ReplicaSet>>) -> Result<Vec<Rc<ReplicaSet>>, SyncError> {
     // The API server is asked at most once per sync.
     let mut can_adopt: Option<Result<(), SyncError>> = None;
     let mut claimed = Vec::new();

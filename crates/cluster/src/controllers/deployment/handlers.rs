@@ -11,7 +11,7 @@ use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::meta::OwnerReference;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Adds the Deployments that a change concerns to the queue.
 pub(crate) fn on_change(cluster: &mut Cluster, change: &Change) {
@@ -85,7 +85,7 @@ fn list_replica_sets<'a>(store: &'a Store, deployment: &Deployment) -> impl Iter
 }
 
 /// Models `getDeploymentForPod`.
-fn get_deployment_for_pod(caches: &Caches, pod: &Pod) -> Option<Arc<Deployment>> {
+fn get_deployment_for_pod(caches: &Caches, pod: &Pod) -> Option<Rc<Deployment>> {
     let namespace = &pod.metadata.namespace;
     let controller_ref = pod.metadata.controller_of().filter(|owner| owner.kind == "ReplicaSet")?;
     let rs = caches.replica_sets.values().find(|rs| controller_ref.refers_to(namespace, &rs.metadata))?;
@@ -93,7 +93,7 @@ fn get_deployment_for_pod(caches: &Caches, pod: &Pod) -> Option<Arc<Deployment>>
 }
 
 /// Returns the owner, unless another Deployment has its name now. Models `resolveControllerRef`.
-fn resolve_controller_ref(caches: &Caches, namespace: &str, controller_ref: &OwnerReference) -> Option<Arc<Deployment>> {
+fn resolve_controller_ref(caches: &Caches, namespace: &str, controller_ref: &OwnerReference) -> Option<Rc<Deployment>> {
     if controller_ref.kind != "Deployment" {
         return None;
     }

@@ -13,11 +13,11 @@ use crate::controllers::{Controller, SyncError};
 use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Takes the next step: scales old ReplicaSets to 0, then waits for their Pods, then scales up the new one. Models
 /// `rolloutRecreate`.
-pub(super) fn rollout_recreate(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>]) -> Result<(), SyncError> {
+pub(super) fn rollout_recreate(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<(), SyncError> {
     // The new ReplicaSet must not exist before the old Pods are gone, because it is created with all replicas.
     let mut replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, false)?;
     let active_old_rss = filter_active_replica_sets(&replica_sets.old);
@@ -42,7 +42,7 @@ fn size_change(rs: &ReplicaSet, to: i32) -> SizeChange {
 /// Returns whether any ReplicaSet was scaled. Models `scaleDownOldReplicaSetsForRecreate`.
 fn scale_down_old_replica_sets_for_recreate(
     cluster: &mut Cluster,
-    active_old_rss: &[Arc<ReplicaSet>],
+    active_old_rss: &[Rc<ReplicaSet>],
     d: &Deployment,
 ) -> Result<bool, SyncError> {
     if active_old_rss.is_empty() {
@@ -58,11 +58,11 @@ fn scale_down_old_replica_sets_for_recreate(
 }
 
 /// Returns whether there are Pods of old ReplicaSets that have not ended. Terminating ones count. Models `oldPodsRunning`.
-fn old_pods_running(cluster: &mut Cluster, d: &Deployment, replica_sets: &ReplicaSets, rs_list: &[Arc<ReplicaSet>]) -> bool {
+fn old_pods_running(cluster: &mut Cluster, d: &Deployment, replica_sets: &ReplicaSets, rs_list: &[Rc<ReplicaSet>]) -> bool {
     let old_replicas = get_actual_replica_count_for_replica_sets(&replica_sets.old);
     let new_uid = replica_sets.new.as_ref().map(|rs| rs.metadata.uid);
     let caches = &cluster.controller(Controller::Deployment).caches;
-    let running = |rs: &&Arc<ReplicaSet>| {
+    let running = |rs: &&Rc<ReplicaSet>| {
         let not_ended = |group: &PodGroup| group.active.wrapping_add(group.terminating);
         let count = caches.pods.groups_of(rs.metadata.uid).map(|(_, group)| not_ended(group)).sum();
         (rs.metadata.name.clone(), count)
@@ -77,7 +77,7 @@ fn old_pods_running(cluster: &mut Cluster, d: &Deployment, replica_sets: &Replic
 }
 
 /// Models `scaleUpNewReplicaSetForRecreate`.
-fn scale_up_new_replica_set_for_recreate(cluster: &mut Cluster, new_rs: &Arc<ReplicaSet>, d: &Deployment) -> Result<(), SyncError> {
+fn scale_up_new_replica_set_for_recreate(cluster: &mut Cluster, new_rs: &Rc<ReplicaSet>, d: &Deployment) -> Result<(), SyncError> {
     let size = size_change(new_rs, d.spec.replicas);
     if size.from != size.to {
         record_decision(cluster, d, "scaleUpNewReplicaSetForRecreate", DeploymentDecision::RecreateScaledUp(size));

@@ -12,7 +12,7 @@ use crate::controllers::{Controller, SyncError};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::go_text::quote;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 const ROLLBACK_REVISION_NOT_FOUND: &str = "DeploymentRollbackRevisionNotFound";
 const ROLLBACK_TEMPLATE_UNCHANGED: &str = "DeploymentRollbackTemplateUnchanged";
@@ -20,7 +20,7 @@ const ROLLBACK_DONE: &str = "DeploymentRollback";
 
 /// Rolls the Deployment back to a revision, or to the previous one if `to` is 0, and removes the annotation. Models
 /// `rollback`.
-pub(super) fn rollback(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>], to: i64) -> Result<(), SyncError> {
+pub(super) fn rollback(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>], to: i64) -> Result<(), SyncError> {
     let all_rss = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, true)?.all();
     let wanted = if to == 0 { last_revision(&all_rss) } else { to };
     if wanted == 0 {
@@ -58,7 +58,7 @@ fn rollback_to_template(cluster: &mut Cluster, d: &mut Deployment, rs: &ReplicaS
 
 /// Models `updateDeploymentAndClearRollbackTo`.
 fn update_deployment_and_clear_rollback_to(cluster: &mut Cluster, d: &mut Deployment) -> Result<(), SyncError> {
-    Arc::make_mut(&mut d.metadata.annotations).remove(DEPRECATED_ROLLBACK_TO);
+    Rc::make_mut(&mut d.metadata.annotations).remove(DEPRECATED_ROLLBACK_TO);
     cluster.update_deployment(Controller::Deployment, d.clone()).map(drop)
 }
 

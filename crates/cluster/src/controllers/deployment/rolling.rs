@@ -17,10 +17,10 @@ use crate::cluster::Cluster;
 use crate::controllers::SyncError;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Takes the next step of a rolling update: scales up if possible, otherwise scales down. Models `rolloutRolling`.
-pub(super) fn rollout_rolling(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>]) -> Result<(), SyncError> {
+pub(super) fn rollout_rolling(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<(), SyncError> {
     let replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, true)?;
     let new_rs = replica_sets.new.clone().expect("the new ReplicaSet is created if it does not exist");
     let all_rss = replica_sets.all();
@@ -40,8 +40,8 @@ pub(super) fn rollout_rolling(cluster: &mut Cluster, d: &mut Deployment, rs_list
 /// Returns whether the new ReplicaSet was scaled. Models `reconcileNewReplicaSet`.
 fn reconcile_new_replica_set(
     cluster: &mut Cluster,
-    all_rss: &[Arc<ReplicaSet>],
-    new_rs: &Arc<ReplicaSet>,
+    all_rss: &[Rc<ReplicaSet>],
+    new_rs: &Rc<ReplicaSet>,
     d: &Deployment,
 ) -> Result<bool, SyncError> {
     let (to, decision) = plan_new_replica_set(all_rss, new_rs, d).map_err(SyncError::Other)?;
@@ -51,7 +51,7 @@ fn reconcile_new_replica_set(
 
 /// Returns the new ReplicaSet's next size. The pure half of `reconcileNewReplicaSet`; the calculation is in
 /// [`new_rs_new_replicas`].
-pub fn plan_new_replica_set(all_rss: &[Arc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> Result<(i32, DeploymentDecision), String> {
+pub fn plan_new_replica_set(all_rss: &[Rc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> Result<(i32, DeploymentDecision), String> {
     let replica_set = new_rs.metadata.name.clone();
     let (from, replicas) = (new_rs.spec.replicas, d.spec.replicas);
     if from == replicas {
@@ -77,9 +77,9 @@ pub fn plan_new_replica_set(all_rss: &[Arc<ReplicaSet>], new_rs: &ReplicaSet, d:
 /// `reconcileOldReplicaSets`.
 fn reconcile_old_replica_sets(
     cluster: &mut Cluster,
-    all_rss: &[Arc<ReplicaSet>],
-    old_rss: Vec<Arc<ReplicaSet>>,
-    new_rs: &Arc<ReplicaSet>,
+    all_rss: &[Rc<ReplicaSet>],
+    old_rss: Vec<Rc<ReplicaSet>>,
+    new_rs: &Rc<ReplicaSet>,
     d: &Deployment,
 ) -> bool {
     if get_replica_count_for_replica_sets(&old_rss) == 0 {
@@ -101,7 +101,7 @@ fn reconcile_old_replica_sets(
 /// With 10 replicas, maxUnavailable 2, 13 Pods in total and 3 new ones that are not available yet: 13 - (10 - 2) - 3 = 2.
 /// Subtracting the unavailable new Pods keeps a broken new version from replacing the old one. Part of
 /// `reconcileOldReplicaSets`.
-pub fn scale_down_sum(all_rss: &[Arc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> ScaleDownCalculation {
+pub fn scale_down_sum(all_rss: &[Rc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> ScaleDownCalculation {
     let replicas = d.spec.replicas;
     let max_unavailable = max_unavailable_bound(d);
     let min_available = replicas.wrapping_sub(max_unavailable.resolved);
@@ -125,10 +125,10 @@ pub fn scale_down_sum(all_rss: &[Arc<ReplicaSet>], new_rs: &ReplicaSet, d: &Depl
 /// of replicas removed. Models `cleanupUnhealthyReplicas`.
 fn cleanup_unhealthy_replicas(
     cluster: &mut Cluster,
-    mut old_rss: Vec<Arc<ReplicaSet>>,
+    mut old_rss: Vec<Rc<ReplicaSet>>,
     d: &Deployment,
     sum: ScaleDownCalculation,
-) -> Result<(Vec<Arc<ReplicaSet>>, i32), SyncError> {
+) -> Result<(Vec<Rc<ReplicaSet>>, i32), SyncError> {
     let (resizes, error) = plan_cleanup_unhealthy_replicas(&mut old_rss, sum.max_scaled_down);
     let available = |resize: &Resize| resize.replica_set.status.available_replicas;
     let unhealthy: Vec<Unhealthy> = resizes.iter().map(|r| Unhealthy { size: r.size_change(), available: available(r) }).collect();
@@ -154,7 +154,7 @@ fn cleanup_unhealthy_replicas(
 ///
 /// Also returns upstream's error, which occurs if a ReplicaSet has more available replicas than desired ones, and ends the
 /// search. The pure half of `cleanupUnhealthyReplicas`.
-pub fn plan_cleanup_unhealthy_replicas(old_rss: &mut [Arc<ReplicaSet>], max_cleanup_count: i32) -> (Vec<Resize>, Option<String>) {
+pub fn plan_cleanup_unhealthy_replicas(old_rss: &mut [Rc<ReplicaSet>], max_cleanup_count: i32) -> (Vec<Resize>, Option<String>) {
     old_rss.sort_by(|a, b| by_creation_timestamp(a, b));
     let mut resizes = Vec::new();
     let mut total = 0i32;
@@ -182,8 +182,8 @@ pub fn plan_cleanup_unhealthy_replicas(old_rss: &mut [Arc<ReplicaSet>], max_clea
 /// `scaleDownOldReplicaSetsForRollingUpdate`.
 fn scale_down_old_replica_sets_for_rolling_update(
     cluster: &mut Cluster,
-    mut old_rss: Vec<Arc<ReplicaSet>>,
-    new_rs: &Arc<ReplicaSet>,
+    mut old_rss: Vec<Rc<ReplicaSet>>,
+    new_rs: &Rc<ReplicaSet>,
     d: &Deployment,
 ) -> Result<i32, SyncError> {
     let (resizes, decision) = plan_scale_down_for_rolling_update(&mut old_rss, new_rs, d);
@@ -201,8 +201,8 @@ fn scale_down_old_replica_sets_for_rolling_update(
 /// With 10 replicas, maxUnavailable 2 and 10 available Pods: 10 - (10 - 2) = 2. The pure half of
 /// `scaleDownOldReplicaSetsForRollingUpdate`.
 pub fn plan_scale_down_for_rolling_update(
-    old_rss: &mut [Arc<ReplicaSet>],
-    new_rs: &Arc<ReplicaSet>,
+    old_rss: &mut [Rc<ReplicaSet>],
+    new_rs: &Rc<ReplicaSet>,
     d: &Deployment,
 ) -> (Vec<Resize>, DeploymentDecision) {
     let all_rss: Vec<_> = old_rss.iter().chain([new_rs]).cloned().collect();

@@ -14,12 +14,12 @@ use crate::cluster::Cluster;
 use crate::controllers::{Controller, SyncError};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// A ReplicaSet and its new size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Resize {
-    pub replica_set: Arc<ReplicaSet>,
+    pub replica_set: Rc<ReplicaSet>,
     pub to: i32,
 }
 
@@ -87,7 +87,7 @@ fn plan_only_replica_set(resize: Resize) -> ScalePlan {
 ///
 /// Example: a Deployment with maxSurge 3 is scaled from 10 to 15 replicas, while its ReplicaSets have 8 and 5. There are 18
 /// - 13 = 5 replicas to add: 3 for the first ReplicaSet and 2 for the second.
-fn plan_proportional_scaling(d: &Deployment, all_rss: &[Arc<ReplicaSet>]) -> ScalePlan {
+fn plan_proportional_scaling(d: &Deployment, all_rss: &[Rc<ReplicaSet>]) -> ScalePlan {
     let replicas = d.spec.replicas;
     let mut active = filter_active_replica_sets(all_rss);
     let all_replicas = get_replica_count_for_replica_sets(&active);
@@ -137,11 +137,11 @@ pub fn scaled_replica_set(rs: &ReplicaSet, new_scale: i32, d: &Deployment, force
 /// `scaleReplicaSet`.
 pub(super) fn scale_replica_set(
     cluster: &mut Cluster,
-    rs: &Arc<ReplicaSet>,
+    rs: &Rc<ReplicaSet>,
     new_scale: i32,
     d: &Deployment,
     force_update: bool,
-) -> Result<(bool, Arc<ReplicaSet>), SyncError> {
+) -> Result<(bool, Rc<ReplicaSet>), SyncError> {
     let Some(scaled) = scaled_replica_set(rs, new_scale, d, force_update) else { return Ok((false, rs.clone())) };
     let old_scale = rs.spec.replicas;
     let updated = cluster.update_replica_set(Controller::Deployment, scaled)?;

@@ -24,19 +24,19 @@ use rollscope_api::pod::PodTemplateSpec;
 use rollscope_api::pod_template_hash::compute_hash_of_parts;
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
 use rollscope_api::time::Time;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The maximum length of the annotation revision-history. It has room for about 100 revisions or more.
 const MAX_REV_HISTORY_LENGTH_IN_CHARS: usize = 2000;
 
 /// Models `syncStatusOnly`.
-pub(super) fn sync_status_only(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>]) -> Result<(), SyncError> {
+pub(super) fn sync_status_only(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<(), SyncError> {
     let replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, false)?;
     sync_deployment_status(cluster, &replica_sets, d)
 }
 
 /// Handles scaling, and Deployments that are paused. Models `sync`.
-pub(super) fn sync(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>]) -> Result<(), SyncError> {
+pub(super) fn sync(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<(), SyncError> {
     let replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, false)?;
     scale(cluster, d, &replica_sets)?;
     if d.spec.paused && rollback::get_rollback_to(d).is_none() {
@@ -69,7 +69,7 @@ pub(super) fn check_paused_conditions(cluster: &mut Cluster, d: &mut Deployment)
 pub(super) fn get_all_replica_sets_and_sync_revision(
     cluster: &mut Cluster,
     d: &mut Deployment,
-    rs_list: &[Arc<ReplicaSet>],
+    rs_list: &[Rc<ReplicaSet>],
     create_if_not_existed: bool,
 ) -> Result<ReplicaSets, SyncError> {
     let existing = find_new_replica_set(d, rs_list);
@@ -83,10 +83,10 @@ pub(super) fn get_all_replica_sets_and_sync_revision(
 fn get_new_replica_set(
     cluster: &mut Cluster,
     d: &mut Deployment,
-    existing: Option<Arc<ReplicaSet>>,
-    old_rss: &[Arc<ReplicaSet>],
+    existing: Option<Rc<ReplicaSet>>,
+    old_rss: &[Rc<ReplicaSet>],
     create_if_not_existed: bool,
-) -> Result<Option<Arc<ReplicaSet>>, SyncError> {
+) -> Result<Option<Rc<ReplicaSet>>, SyncError> {
     match existing {
         Some(existing) => update_existing_new_replica_set(cluster, d, &existing, old_rss).map(Some),
         None if create_if_not_existed => create_new_replica_set(cluster, d, old_rss).map(Some),
@@ -98,9 +98,9 @@ fn get_new_replica_set(
 fn update_existing_new_replica_set(
     cluster: &mut Cluster,
     d: &mut Deployment,
-    existing: &Arc<ReplicaSet>,
-    old_rss: &[Arc<ReplicaSet>],
-) -> Result<Arc<ReplicaSet>, SyncError> {
+    existing: &Rc<ReplicaSet>,
+    old_rss: &[Rc<ReplicaSet>],
+) -> Result<Rc<ReplicaSet>, SyncError> {
     let new_revision = max_revision(old_rss).wrapping_add(1).to_string();
     let mut rs = ReplicaSet::clone(existing);
     let annotations_updated = set_new_replica_set_annotations(d, &mut rs, &new_revision, true, MAX_REV_HISTORY_LENGTH_IN_CHARS);
@@ -119,11 +119,11 @@ fn update_existing_new_replica_set(
         cluster.update_deployment_status(Controller::Deployment, d)?;
     }
     // This ReplicaSet may have annotations that the cached one lacks. They are stored by a later write.
-    Ok(Arc::new(rs))
+    Ok(Rc::new(rs))
 }
 
 /// Records why an existing ReplicaSet is updated: a new revision, or changes of the Deployment that are copied to it.
-fn explain_update(cluster: &mut Cluster, d: &Deployment, before: &ReplicaSet, after: &ReplicaSet, old_rss: &[Arc<ReplicaSet>]) {
+fn explain_update(cluster: &mut Cluster, d: &Deployment, before: &ReplicaSet, after: &ReplicaSet, old_rss: &[Rc<ReplicaSet>]) {
     let replica_set = after.metadata.name.clone();
     let revision = |rs: &ReplicaSet| rs.metadata.annotation(REVISION_ANNOTATION).unwrap_or_default().to_string();
     let (from, to) = (revision(before), revision(after));
@@ -138,8 +138,8 @@ fn explain_update(cluster: &mut Cluster, d: &Deployment, before: &ReplicaSet, af
 }
 
 /// Records that a new revision starts before the previous rollout is complete.
-fn explain_rollover(cluster: &mut Cluster, d: &Deployment, replica_set: &str, old_rss: &[Arc<ReplicaSet>]) {
-    let stays = |rs: &Arc<ReplicaSet>| SizeChange { replica_set: rs.metadata.name.clone(), from: rs.spec.replicas, to: rs.spec.replicas };
+fn explain_rollover(cluster: &mut Cluster, d: &Deployment, replica_set: &str, old_rss: &[Rc<ReplicaSet>]) {
+    let stays = |rs: &Rc<ReplicaSet>| SizeChange { replica_set: rs.metadata.name.clone(), from: rs.spec.replicas, to: rs.spec.replicas };
     let old: Vec<SizeChange> = filter_active_replica_sets(old_rss).iter().map(stays).collect();
     if old.len() > 1 {
         record_decision(cluster, d, "getNewReplicaSet", DeploymentDecision::RolloverChoice { replica_set: replica_set.into(), old });
@@ -147,7 +147,7 @@ fn explain_rollover(cluster: &mut Cluster, d: &Deployment, replica_set: &str, ol
 }
 
 /// The second half of `getNewReplicaSet`.
-fn create_new_replica_set(cluster: &mut Cluster, d: &mut Deployment, old_rss: &[Arc<ReplicaSet>]) -> Result<Arc<ReplicaSet>, SyncError> {
+fn create_new_replica_set(cluster: &mut Cluster, d: &mut Deployment, old_rss: &[Rc<ReplicaSet>]) -> Result<Rc<ReplicaSet>, SyncError> {
     let max_old_revision = max_revision(old_rss);
     let revision = max_old_revision.wrapping_add(1);
     let collision_count = d.status.collision_count;
@@ -188,9 +188,9 @@ fn create_new_replica_set(cluster: &mut Cluster, d: &mut Deployment, old_rss: &[
 /// be created.
 fn new_replica_set(d: &Deployment, hash: &str, replicas: i32, revision: i64) -> ReplicaSet {
     let mut template = PodTemplateSpec::clone(&d.spec.template);
-    template.metadata.labels = Arc::new(with_pod_template_hash(&template.metadata.labels, hash));
+    template.metadata.labels = Rc::new(with_pod_template_hash(&template.metadata.labels, hash));
     let match_labels = with_pod_template_hash(&d.spec.selector.match_labels, hash);
-    let selector = Arc::new(LabelSelector { match_labels, ..LabelSelector::clone(&d.spec.selector) });
+    let selector = Rc::new(LabelSelector { match_labels, ..LabelSelector::clone(&d.spec.selector) });
     let mut rs = ReplicaSet {
         metadata: ObjectMeta {
             name: generate_replica_set_name(&d.metadata.name, hash).into(),
@@ -199,7 +199,7 @@ fn new_replica_set(d: &Deployment, hash: &str, replicas: i32, revision: i64) -> 
             owner_references: eco_vec![new_controller_ref(d)],
             ..ObjectMeta::default()
         },
-        spec: ReplicaSetSpec { replicas, min_ready_seconds: d.spec.min_ready_seconds, selector, template: Arc::new(template) },
+        spec: ReplicaSetSpec { replicas, min_ready_seconds: d.spec.min_ready_seconds, selector, template: Rc::new(template) },
         status: ReplicaSetStatus::default(),
     };
     set_new_replica_set_annotations(d, &mut rs, &revision.to_string(), false, MAX_REV_HISTORY_LENGTH_IN_CHARS);
@@ -211,7 +211,7 @@ fn new_replica_set(d: &Deployment, hash: &str, replicas: i32, revision: i64) -> 
 /// If the ReplicaSet belongs to the Deployment and has its template, the cache was outdated, and the ReplicaSet is the new
 /// one. Otherwise this is a hash collision: increments collisionCount, which changes the next hash, and returns the error,
 /// so that the sync is retried.
-fn resolve_collision(cluster: &mut Cluster, d: &mut Deployment, key: &str, error: SyncError) -> Result<Arc<ReplicaSet>, SyncError> {
+fn resolve_collision(cluster: &mut Cluster, d: &mut Deployment, key: &str, error: SyncError) -> Result<Rc<ReplicaSet>, SyncError> {
     let rs = cluster.controller(Controller::Deployment).caches.replica_sets.get(key).cloned().ok_or_else(|| error.clone())?;
     let is_own = rs.metadata.controller_of().is_some_and(|owner| owner.uid == d.metadata.uid);
     if is_own && equal_ignore_hash(&d.spec.template, &rs.spec.template) {
@@ -244,7 +244,7 @@ fn set_progressing(d: &mut Deployment, status: &str, reason: &str, message: Stri
 }
 
 /// Deletes old ReplicaSets that exceed revisionHistoryLimit and are not in use. Models `cleanupDeployment`.
-pub(super) fn cleanup_deployment(cluster: &mut Cluster, old_rss: &[Arc<ReplicaSet>], d: &Deployment) -> Result<(), SyncError> {
+pub(super) fn cleanup_deployment(cluster: &mut Cluster, old_rss: &[Rc<ReplicaSet>], d: &Deployment) -> Result<(), SyncError> {
     let Some((names, decision)) = plan_cleanup(old_rss, d) else { return Ok(()) };
     record_decision(cluster, d, "cleanupDeployment", decision);
     for name in names {
@@ -259,7 +259,7 @@ pub(super) fn cleanup_deployment(cluster: &mut Cluster, old_rss: &[Arc<ReplicaSe
 /// Returns the names of the ReplicaSets that `cleanup_deployment` deletes.
 ///
 /// With a limit of 10 and 12 old ReplicaSets, checks the two with the lowest revisions.
-pub fn plan_cleanup(old_rss: &[Arc<ReplicaSet>], d: &Deployment) -> Option<(Vec<EcoString>, DeploymentDecision)> {
+pub fn plan_cleanup(old_rss: &[Rc<ReplicaSet>], d: &Deployment) -> Option<(Vec<EcoString>, DeploymentDecision)> {
     let limit = revision_history_limit(d)?;
     let mut cleanable: Vec<_> = old_rss.iter().filter(|rs| rs.metadata.deletion_timestamp.is_none()).cloned().collect();
     let old = cleanable.len() as i32;
@@ -309,7 +309,7 @@ pub(super) fn write_status(
 }
 
 /// Compares the number of available Pods with the required minimum.
-pub(super) fn availability_sum(all_rss: &[Arc<ReplicaSet>], d: &Deployment) -> AvailabilityCalculation {
+pub(super) fn availability_sum(all_rss: &[Rc<ReplicaSet>], d: &Deployment) -> AvailabilityCalculation {
     let replicas = d.spec.replicas;
     let max_unavailable = max_unavailable_bound(d);
     let min_available = replicas.wrapping_sub(max_unavailable.resolved);
@@ -351,7 +351,7 @@ pub fn calculate_status(replica_sets: &ReplicaSets, deployment: &Deployment, now
 }
 
 /// Returns whether `spec.replicas` has changed since a ReplicaSet was last scaled. Models `isScalingEvent`.
-pub(super) fn is_scaling_event(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Arc<ReplicaSet>]) -> Result<bool, SyncError> {
+pub(super) fn is_scaling_event(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<bool, SyncError> {
     let replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, false)?;
     let replicas = d.spec.replicas;
     for rs in filter_active_replica_sets(&replica_sets.all()) {

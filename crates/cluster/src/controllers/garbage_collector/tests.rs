@@ -7,7 +7,7 @@ use rollscope_api::meta::OwnerReference;
 use rollscope_api::pod::Pod;
 use rollscope_api::value::Value;
 use rollscope_api::yaml::parse_documents;
-use std::sync::Arc;
+use std::rc::Rc;
 
 const REPLICA_SET: &str = "
 apiVersion: apps/v1
@@ -45,7 +45,7 @@ fn delete(cluster: &mut Cluster, propagation: Propagation) {
     cluster.settle();
 }
 
-fn pods(cluster: &Cluster) -> Vec<Arc<Pod>> {
+fn pods(cluster: &Cluster) -> Vec<Rc<Pod>> {
     cluster.store().pods().cloned().collect()
 }
 

@@ -16,7 +16,7 @@ use rollscope_api::meta::{Labels, OwnerReference, Uid};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The counts of a ReplicaSet's Pods, before the sync creates or deletes any.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,7 +28,7 @@ pub(super) struct ClaimedPods {
     pub(super) ready_since: Vec<(Time, i32)>,
     pub(super) terminating: i32,
     /// The active Pods that this sync adopted, as they were cached, in order of creation. They are included in the counts.
-    adopted: Vec<Arc<Pod>>,
+    adopted: Vec<Rc<Pod>>,
 }
 
 impl ClaimedPods {
@@ -37,7 +37,7 @@ impl ClaimedPods {
     }
 
     /// Returns the active Pods in upstream's order: first those that the ReplicaSet owned before, then adopted ones.
-    pub(super) fn active_pods(&self, cached: &PodIndex, rs: &ReplicaSet) -> Vec<Arc<Pod>> {
+    pub(super) fn active_pods(&self, cached: &PodIndex, rs: &ReplicaSet) -> Vec<Rc<Pod>> {
         let own = cached.groups_of(rs.metadata.uid).filter(|(key, _)| selects(rs, key));
         let mut pods = active_in_order(own.map(|(_, group)| group));
         pods.retain(|pod| self.adopted.iter().all(|adopted| adopted.metadata.uid != pod.metadata.uid));
@@ -65,7 +65,7 @@ impl ClaimedPods {
         self.ready_since.extend(group.ready_since.iter().map(|(&since, &count)| (since, count)));
     }
 
-    fn count_adopted(&mut self, rs: &ReplicaSet, pod: Arc<Pod>) {
+    fn count_adopted(&mut self, rs: &ReplicaSet, pod: Rc<Pod>) {
         self.active += 1;
         if has_template_labels(rs, &pod.metadata.labels) {
             self.fully_labeled += 1;
@@ -172,15 +172,15 @@ fn selects(rs: &ReplicaSet, key: &GroupKey) -> bool {
     rs.spec.selector.matches(&key.labels)
 }
 
-fn has_template_labels(rs: &ReplicaSet, labels: &Arc<Labels>) -> bool {
+fn has_template_labels(rs: &ReplicaSet, labels: &Rc<Labels>) -> bool {
     let of_template = &rs.spec.template.metadata.labels;
-    Arc::ptr_eq(of_template, labels) || of_template.iter().all(|(key, value)| labels.get(key) == Some(value))
+    Rc::ptr_eq(of_template, labels) || of_template.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
 /// Returns the active Pods of several groups in order of creation.
-fn active_in_order<'a>(groups: impl Iterator<Item = &'a PodGroup>) -> Vec<Arc<Pod>> {
+fn active_in_order<'a>(groups: impl Iterator<Item = &'a PodGroup>) -> Vec<Rc<Pod>> {
     let groups = groups.filter(|group| group.active > 0);
-    let mut pods: Vec<Arc<Pod>> = groups.flat_map(|group| group.pods.values()).filter(|pod| pod.is_active()).cloned().collect();
+    let mut pods: Vec<Rc<Pod>> = groups.flat_map(|group| group.pods.values()).filter(|pod| pod.is_active()).cloned().collect();
     pods.sort_by_key(|pod| pod.metadata.uid);
     pods
 }

@@ -9,14 +9,14 @@ use crate::time::SimTime;
 use rollscope_api::meta::{ObjectMeta, OwnerReference};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// Adds the ReplicaSets that a change concerns to the queue.
 pub(crate) fn on_change(cluster: &mut Cluster, change: &Change) {
     let now = cluster.now();
     let state = cluster.controller_mut(Controller::ReplicaSet);
-    let [old_pod, new_pod] = [&change.old, &change.new].map(|object| object.as_ref()?.as_pod().map(Arc::as_ref));
+    let [old_pod, new_pod] = [&change.old, &change.new].map(|object| object.as_ref()?.as_pod().map(Rc::as_ref));
     state.candidates.update(old_pod, new_pod);
     match (&change.old, &change.new) {
         (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => {
@@ -99,7 +99,7 @@ fn delete_pod(state: &mut ControllerState, pod: &Pod) {
 }
 
 /// Returns the owner, unless another ReplicaSet has its name now. Models `resolveControllerRef`.
-fn resolve_controller_ref(state: &ControllerState, namespace: &str, owner: &OwnerReference) -> Option<Arc<ReplicaSet>> {
+fn resolve_controller_ref(state: &ControllerState, namespace: &str, owner: &OwnerReference) -> Option<Rc<ReplicaSet>> {
     if owner.kind != "ReplicaSet" {
         return None;
     }
@@ -111,7 +111,7 @@ fn enqueue_matching(state: &mut ControllerState, pod: &ObjectMeta) {
     if pod.labels.is_empty() {
         return;
     }
-    let matches = |rs: &&Arc<ReplicaSet>| {
+    let matches = |rs: &&Rc<ReplicaSet>| {
         let selector = &rs.spec.selector;
         rs.metadata.namespace == pod.namespace && !selector.is_empty() && selector.matches(&pod.labels)
     };

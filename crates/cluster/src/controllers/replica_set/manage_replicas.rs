@@ -14,7 +14,7 @@ use rollscope_api::meta::{ObjectMeta, object_key};
 use rollscope_api::names::is_dns1123_subdomain;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The maximum number of Pods that one sync creates or deletes. Models `BurstReplicas`.
 const BURST_REPLICAS: i32 = 500;
@@ -23,7 +23,7 @@ const BURST_REPLICAS: i32 = 500;
 const SLOW_START_INITIAL_BATCH_SIZE: i32 = 1;
 
 /// Models `manageReplicas`.
-pub(super) fn manage_replicas(cluster: &mut Cluster, rs: &Arc<ReplicaSet>, pods: &ClaimedPods) -> Result<(), SyncError> {
+pub(super) fn manage_replicas(cluster: &mut Cluster, rs: &Rc<ReplicaSet>, pods: &ClaimedPods) -> Result<(), SyncError> {
     let diff = pods.active.saturating_sub(rs.spec.replicas);
     let count = diff.saturating_abs().min(BURST_REPLICAS);
     match diff {

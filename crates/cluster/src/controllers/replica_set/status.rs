@@ -9,7 +9,7 @@ use crate::trace::Rule;
 use ecow::eco_format;
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetCondition, ReplicaSetStatus};
 use rollscope_api::time::Time;
-use std::sync::Arc;
+use std::rc::Rc;
 use std::time::Duration;
 
 const REPLICA_FAILURE: &str = "ReplicaFailure";
@@ -64,9 +64,9 @@ pub(super) fn next_availability_check(pods: &ClaimedPods, min_ready_seconds: i32
 /// Models `updateReplicaSetStatus`.
 pub(super) fn update_replica_set_status(
     cluster: &mut Cluster,
-    rs: &Arc<ReplicaSet>,
+    rs: &Rc<ReplicaSet>,
     mut status: ReplicaSetStatus,
-) -> Result<Arc<ReplicaSet>, SyncError> {
+) -> Result<Rc<ReplicaSet>, SyncError> {
     if status == rs.status && rs.metadata.generation == rs.status.observed_generation {
         return Ok(rs.clone());
     }

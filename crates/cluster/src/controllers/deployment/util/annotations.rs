@@ -6,7 +6,7 @@ use super::revisions::{REVISION_ANNOTATION, REVISION_HISTORY_ANNOTATION, raise_r
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::{Labels, ObjectMeta};
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The Deployment's replicas when the ReplicaSet was last scaled. If they differ now, the Deployment has been scaled.
 pub const DESIRED_REPLICAS_ANNOTATION: &str = "deployment.kubernetes.io/desired-replicas";
@@ -66,7 +66,7 @@ pub fn set_deployment_annotations_to(deployment: &mut Deployment, rollback_to: &
     let own = deployment.metadata.annotations.iter().filter(|(key, _)| skip_copy_annotation(key));
     let theirs = rollback_to.metadata.annotations.iter().filter(|(key, _)| !skip_copy_annotation(key));
     let all: Labels = own.chain(theirs).map(|(key, value)| (key.clone(), value.clone())).collect();
-    deployment.metadata.annotations = Arc::new(all);
+    deployment.metadata.annotations = Rc::new(all);
 }
 
 /// Models `GetDesiredReplicasAnnotation`.

@@ -5,7 +5,7 @@ use crate::controllers::deployment::util::replica_sets::get_replica_count_for_re
 use rollscope_api::deployment::{Deployment, DeploymentSpec, DeploymentStrategy};
 use rollscope_api::int_or_string::IntOrString;
 use rollscope_api::replica_set::ReplicaSet;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Resolves maxSurge (rounded up) and maxUnavailable (rounded down) to numbers of Pods.
 ///
@@ -83,7 +83,7 @@ pub fn surge_and_unavailable(max_surge: &IntOrString, max_unavailable: &IntOrStr
 ///
 /// With 10 replicas, maxSurge 3, 8 old Pods and 3 new ones (`from`): 10 + 3 - (8 + 3) = 2 more Pods fit, so the new
 /// ReplicaSet gets 3 + 2 = 5. `all_rss` includes the new ReplicaSet if it exists. Models `NewRSNewReplicas`.
-pub fn new_rs_new_replicas(deployment: &Deployment, all_rss: &[Arc<ReplicaSet>], from: i32) -> Result<NewReplicaSetSize, String> {
+pub fn new_rs_new_replicas(deployment: &Deployment, all_rss: &[Rc<ReplicaSet>], from: i32) -> Result<NewReplicaSetSize, String> {
     let replicas = deployment.spec.replicas;
     let DeploymentStrategy::RollingUpdate { max_surge, .. } = &deployment.spec.strategy else {
         return Ok(NewReplicaSetSize { from, to: replicas, surge: None });

@@ -8,7 +8,7 @@ use rollscope_api::meta::{Labels, ObjectMeta};
 use rollscope_api::pod::PodTemplateSpec;
 use rollscope_api::replica_set::ReplicaSet;
 use std::cmp::Ordering;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The label that distinguishes the ReplicaSets of a Deployment and their Pods. Models `DefaultDeploymentUniqueLabelKey`.
 pub const POD_TEMPLATE_HASH: &str = "pod-template-hash";
@@ -16,14 +16,14 @@ pub const POD_TEMPLATE_HASH: &str = "pod-template-hash";
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ReplicaSets {
     /// The ReplicaSet with the Deployment's current template.
-    pub new: Option<Arc<ReplicaSet>>,
+    pub new: Option<Rc<ReplicaSet>>,
     /// All others, oldest first.
-    pub old: Vec<Arc<ReplicaSet>>,
+    pub old: Vec<Rc<ReplicaSet>>,
 }
 
 impl ReplicaSets {
     /// Returns the old ReplicaSets, followed by the new one.
-    pub fn all(&self) -> Vec<Arc<ReplicaSet>> {
+    pub fn all(&self) -> Vec<Rc<ReplicaSet>> {
         self.old.iter().chain(&self.new).cloned().collect()
     }
 
@@ -44,13 +44,13 @@ pub fn equal_ignore_hash(template1: &PodTemplateSpec, template2: &PodTemplateSpe
 
 /// Returns the ReplicaSet with the Deployment's template. If there are several, returns the oldest. Models
 /// `FindNewReplicaSet`.
-pub fn find_new_replica_set(deployment: &Deployment, rs_list: &[Arc<ReplicaSet>]) -> Option<Arc<ReplicaSet>> {
-    let same_template = |rs: &&Arc<ReplicaSet>| equal_ignore_hash(&rs.spec.template, &deployment.spec.template);
+pub fn find_new_replica_set(deployment: &Deployment, rs_list: &[Rc<ReplicaSet>]) -> Option<Rc<ReplicaSet>> {
+    let same_template = |rs: &&Rc<ReplicaSet>| equal_ignore_hash(&rs.spec.template, &deployment.spec.template);
     rs_list.iter().filter(same_template).min_by(|a, b| by_creation_timestamp(a, b)).cloned()
 }
 
 /// Returns all ReplicaSets but the new one, oldest first. Models the second result of `FindOldReplicaSets`.
-pub fn find_old_replica_sets(new_rs: Option<&ReplicaSet>, rs_list: &[Arc<ReplicaSet>]) -> Vec<Arc<ReplicaSet>> {
+pub fn find_old_replica_sets(new_rs: Option<&ReplicaSet>, rs_list: &[Rc<ReplicaSet>]) -> Vec<Rc<ReplicaSet>> {
     let new_uid = new_rs.map(|rs| rs.metadata.uid);
     let mut old: Vec<_> = rs_list.iter().filter(|rs| Some(rs.metadata.uid) != new_uid).cloned().collect();
     old.sort_by(|a, b| by_creation_timestamp(a, b));
@@ -59,7 +59,7 @@ pub fn find_old_replica_sets(new_rs: Option<&ReplicaSet>, rs_list: &[Arc<Replica
 
 /// Returns the only ReplicaSet with replicas, or the newest one if none has any. Returns `None` if several have replicas.
 /// Models `FindActiveOrLatest`.
-pub fn find_active_or_latest(replica_sets: &ReplicaSets) -> Option<Arc<ReplicaSet>> {
+pub fn find_active_or_latest(replica_sets: &ReplicaSets) -> Option<Rc<ReplicaSet>> {
     match &filter_active_replica_sets(&replica_sets.all())[..] {
         [] => replica_sets.new.as_ref().or(replica_sets.old.iter().max_by(|a, b| by_creation_timestamp(a, b))).cloned(),
         [only] => Some(only.clone()),
@@ -70,8 +70,8 @@ pub fn find_active_or_latest(replica_sets: &ReplicaSets) -> Option<Arc<ReplicaSe
 /// Copies a ReplicaSet's template to the Deployment, without the hash. Models `SetFromReplicaSetTemplate`.
 pub fn set_from_replica_set_template(deployment: &mut Deployment, template: &PodTemplateSpec) {
     let mut template = template.clone();
-    Arc::make_mut(&mut template.metadata.labels).remove(POD_TEMPLATE_HASH);
-    deployment.spec.template = Arc::new(template);
+    Rc::make_mut(&mut template.metadata.labels).remove(POD_TEMPLATE_HASH);
+    deployment.spec.template = Rc::new(template);
 }
 
 /// Models `CloneAndAddLabel`.
@@ -94,7 +94,7 @@ pub fn is_saturated(deployment: &Deployment, rs: Option<&ReplicaSet>) -> bool {
 }
 
 /// Returns the ReplicaSets with replicas. Models `FilterActiveReplicaSets`.
-pub fn filter_active_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> Vec<Arc<ReplicaSet>> {
+pub fn filter_active_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> Vec<Rc<ReplicaSet>> {
     replica_sets.iter().filter(|rs| rs.spec.replicas > 0).cloned().collect()
 }
 
@@ -118,7 +118,7 @@ pub fn by_size_newer(a: &ReplicaSet, b: &ReplicaSet) -> Ordering {
 ///
 /// If a revision is not a number, upstream compares by age, which is not a consistent order. Rust's sort may panic then, so
 /// this is an insertion sort, which Go uses for up to 12 elements.
-pub fn sort_by_revision(replica_sets: &mut [Arc<ReplicaSet>]) {
+pub fn sort_by_revision(replica_sets: &mut [Rc<ReplicaSet>]) {
     for end in 1..replica_sets.len() {
         let mut at = end;
         while at > 0 && by_revision(&replica_sets[at], &replica_sets[at - 1]).is_lt() {
@@ -136,32 +136,32 @@ fn by_revision(a: &ReplicaSet, b: &ReplicaSet) -> Ordering {
 }
 
 /// Returns the sum of `spec.replicas`. Models `GetReplicaCountForReplicaSets`.
-pub fn get_replica_count_for_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> i32 {
+pub fn get_replica_count_for_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> i32 {
     sum(replica_sets, |rs| rs.spec.replicas)
 }
 
 /// Returns the sum of `status.replicas`. Models `GetActualReplicaCountForReplicaSets`.
-pub fn get_actual_replica_count_for_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> i32 {
+pub fn get_actual_replica_count_for_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> i32 {
     sum(replica_sets, |rs| rs.status.replicas)
 }
 
 /// Models `GetReadyReplicaCountForReplicaSets`.
-pub fn get_ready_replica_count_for_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> i32 {
+pub fn get_ready_replica_count_for_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> i32 {
     sum(replica_sets, |rs| rs.status.ready_replicas)
 }
 
 /// Models `GetAvailableReplicaCountForReplicaSets`.
-pub fn get_available_replica_count_for_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> i32 {
+pub fn get_available_replica_count_for_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> i32 {
     sum(replica_sets, |rs| rs.status.available_replicas)
 }
 
 /// Returns `None` if a ReplicaSet that was synced does not have this count. Models
 /// `GetTerminatingReplicaCountForReplicaSets`.
-pub fn get_terminating_replica_count_for_replica_sets(replica_sets: &[Arc<ReplicaSet>]) -> Option<i32> {
-    let seen = |rs: &&Arc<ReplicaSet>| rs.status.observed_generation != 0 || rs.status.terminating_replicas.is_some();
+pub fn get_terminating_replica_count_for_replica_sets(replica_sets: &[Rc<ReplicaSet>]) -> Option<i32> {
+    let seen = |rs: &&Rc<ReplicaSet>| rs.status.observed_generation != 0 || rs.status.terminating_replicas.is_some();
     replica_sets.iter().filter(seen).try_fold(0i32, |sum, rs| Some(sum.wrapping_add(rs.status.terminating_replicas?)))
 }
 
-fn sum(replica_sets: &[Arc<ReplicaSet>], count: impl Fn(&ReplicaSet) -> i32) -> i32 {
+fn sum(replica_sets: &[Rc<ReplicaSet>], count: impl Fn(&ReplicaSet) -> i32) -> i32 {
     replica_sets.iter().fold(0, |sum, rs| sum.wrapping_add(count(rs)))
 }

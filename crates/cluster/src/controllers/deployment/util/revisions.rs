@@ -4,7 +4,7 @@ use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::replica_set::ReplicaSet;
 use std::num::ParseIntError;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The revision of a ReplicaSet, or the current one of a Deployment.
 pub const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
@@ -21,12 +21,12 @@ pub fn set_deployment_revision(deployment: &mut Deployment, revision: &str) -> b
 }
 
 /// Returns the highest revision. Ignores ReplicaSets whose revision is not a number. Models `MaxRevision`.
-pub fn max_revision(all_rss: &[Arc<ReplicaSet>]) -> i64 {
+pub fn max_revision(all_rss: &[Rc<ReplicaSet>]) -> i64 {
     all_rss.iter().filter_map(|rs| revision(rs).ok()).fold(0, i64::max)
 }
 
 /// Returns the second highest revision. Models `LastRevision`.
-pub fn last_revision(all_rss: &[Arc<ReplicaSet>]) -> i64 {
+pub fn last_revision(all_rss: &[Rc<ReplicaSet>]) -> i64 {
     let (mut max, mut second) = (0, 0);
     for revision in all_rss.iter().filter_map(|rs| revision(rs).ok()) {
         if revision >= max {
