@@ -6,7 +6,6 @@
 use super::deletion::delete_object;
 use super::quota;
 use super::request::DeleteOptions;
-use super::store::Key;
 use crate::cluster::Cluster;
 use crate::controllers::{Controller, SyncError};
 use crate::object::{Object, Resource};
@@ -90,13 +89,12 @@ impl Cluster {
     }
 
     /// Updates a Pod's status as its kubelet does, unless nothing changes.
-    pub(crate) fn patch_pod_status(&mut self, key: Key, change: impl FnOnce(&mut Pod)) {
-        let Some(old) = self.store.pod(&key) else { return };
-        let mut new = Pod::clone(old);
+    pub(crate) fn patch_pod_status(&mut self, stored: &Pod, change: impl FnOnce(&mut Pod)) {
+        let mut new = stored.clone();
         new.status.observed_generation = new.metadata.generation;
         change(&mut new);
-        if new.status != old.status {
-            self.commit(Resource::Pods, key, Some(Object::Pod(Rc::new(new))));
+        if new.status != stored.status {
+            self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Rc::new(new))));
         }
     }
 }

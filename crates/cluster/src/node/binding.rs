@@ -26,7 +26,7 @@ impl Cluster {
 
     fn bind_pod(&mut self, uid: Uid) {
         let Some(state) = self.nodes.pods.get(&uid) else { return };
-        let Some(pod) = self.store.pod(&state.key).cloned() else { return };
+        let pod = state.pod.clone();
         let node: EcoString = if pod.node_name.is_empty() {
             let Some(name) = self.next_node(&pod) else {
                 self.nodes.unschedulable_pods.push(uid);

@@ -40,6 +40,7 @@ fn put(pod: &mut Pod, mut condition: PodCondition) {
     } else {
         let place = |kind: &str| ORDER.iter().position(|other| *other == kind).unwrap_or(ORDER.len());
         let index = conditions.iter().position(|c| place(c.kind) > place(condition.kind)).unwrap_or(conditions.len());
+        conditions.reserve(ORDER.len().saturating_sub(conditions.len()));
         conditions.insert(index, condition);
     }
 }

@@ -54,7 +54,7 @@ impl Cluster {
     fn start_again(&mut self, image: &str) {
         let has_failed = |state: &PodState| state.image.pull_fails || state.terminating || state.readiness_injected;
         let accepted = self.nodes.pods.iter().filter(|(_, state)| &*state.image_name == image && state.accepted && !has_failed(state));
-        let pods = accepted.filter_map(|(&uid, state)| Some((uid, self.store.pod(&state.key)?)));
+        let pods = accepted.map(|(&uid, state)| (uid, &state.pod));
         let starting: Vec<(Uid, bool)> =
             pods.filter(|(_, pod)| is_starting(pod)).map(|(uid, pod)| (uid, pod.status.phase == PodPhase::Running)).collect();
         let pull_fails = self.nodes.behaviour(image).pull_fails;
@@ -71,7 +71,7 @@ impl Cluster {
     fn inject_pods(&mut self, pods: &[Uid], action: PodAction) {
         for &uid in pods {
             let Some(state) = self.nodes.pods.get_mut(&uid).map(Rc::make_mut) else { continue };
-            let key = state.key.clone();
+            let key = state.pod.metadata.key();
             match action {
                 PodAction::Crash => {
                     // Voids what was still to happen in this run of the containers.
@@ -92,7 +92,7 @@ impl Cluster {
     fn running_pods(&self, namespace: &str, selector: &Selector, only_on_nodes_up: bool) -> Vec<Uid> {
         let runs = |uid: &Uid| {
             let state = &self.nodes.pods[uid];
-            let Some(pod) = self.store.pod(&state.key) else { return false };
+            let pod = &state.pod;
             pod.metadata.namespace == namespace
                 && !(only_on_nodes_up && self.nodes.is_down(&state.node))
                 && pod.metadata.deletion_timestamp.is_none()
@@ -106,9 +106,7 @@ impl Cluster {
 
     /// Returns the number of matching Pods that an injection has made unready, and that still are.
     pub fn pods_made_unready(&self, namespace: &str, selector: &Selector) -> usize {
-        let is_unready = |uid: &Uid| {
-            self.nodes.pods[uid].readiness_injected && self.store.pod(&self.nodes.pods[uid].key).is_some_and(|pod| !pod.is_ready())
-        };
+        let is_unready = |uid: &Uid| self.nodes.pods[uid].readiness_injected && !self.nodes.pods[uid].pod.is_ready();
         self.running_pods(namespace, selector, false).iter().filter(|uid| is_unready(uid)).count()
     }
 

@@ -41,7 +41,7 @@ impl Cluster {
             NodeEventKind::Pull { next } => self.pull(uid, next),
             NodeEventKind::BackOffPulling => self.wait_for_image(uid, "ImagePullBackOff"),
             NodeEventKind::Remove => {
-                let key = self.nodes.pods[&uid].key.clone();
+                let key = self.nodes.pods[&uid].pod.metadata.key();
                 remove_pod(self, &key);
             }
             NodeEventKind::RenewLease | NodeEventKind::PostStatus => unreachable!("only kubelets have heartbeats"),

@@ -15,7 +15,7 @@ pub(crate) use binding::toleration_matches;
 pub use image_behaviour::{Delay, ImageBehaviour};
 pub use main_container::MainContainer;
 
-use crate::apiserver::store::{Change, Key};
+use crate::apiserver::store::Change;
 use crate::cluster::{Cluster, ClusterConfig};
 use crate::object::{Object, Resource};
 use crate::time::SimTime;
@@ -58,10 +58,11 @@ struct Kubelet {
     rank: i64,
 }
 
-/// The state of a Pod that is not part of the object.
+/// A Pod, and the state of it that is not part of the object.
 #[derive(Clone, Debug)]
 struct PodState {
-    key: Key,
+    /// The Pod as it is stored. Finding it by UID is faster than by name.
+    pod: Rc<Pod>,
     /// The number of Pods created before this one.
     number: u64,
     /// The image of the main container. All containers of a Pod behave alike.
@@ -189,11 +190,11 @@ impl NodeModel {
     }
 
     /// Registers a Pod that was just created.
-    fn register(&mut self, key: &Key, pod: &Pod) {
+    fn register(&mut self, pod: &Rc<Pod>) {
         let image_name: EcoString = self.main_container.image_of_pod(pod).into();
         let seen = self.pods_created_by_image.entry(image_name.clone()).or_insert(0);
         let state = PodState {
-            key: key.clone(),
+            pod: pod.clone(),
             number: self.pods_created,
             image: self.images.get(&*image_name).cloned().unwrap_or_default(),
             number_within_image: *seen,
@@ -236,12 +237,13 @@ impl Cluster {
             self.nodes.update_node(change);
         }
         match (&change.old, &change.new) {
-            (None, Some(Object::Pod(pod))) => self.nodes.register(&change.key, pod),
+            (None, Some(Object::Pod(pod))) => self.nodes.register(pod),
             (Some(Object::Pod(pod)), None) => drop(self.nodes.pods.remove(&pod.metadata.uid)),
-            (Some(Object::Pod(old)), Some(Object::Pod(new)))
-                if new.metadata.deletion_timestamp.is_some() && new.metadata.deletion_timestamp != old.metadata.deletion_timestamp =>
-            {
-                self.nodes.begin_termination(new, self.now);
+            (Some(Object::Pod(old)), Some(Object::Pod(new))) => {
+                self.pod_state(new.metadata.uid).pod = new.clone();
+                if new.metadata.deletion_timestamp.is_some() && new.metadata.deletion_timestamp != old.metadata.deletion_timestamp {
+                    self.nodes.begin_termination(new, self.now);
+                }
             }
             _ => {}
         }
@@ -266,7 +268,7 @@ impl Cluster {
     }
 
     fn write_pod_status(&mut self, uid: Uid, change: impl FnOnce(&mut Pod)) {
-        let Some(key) = self.nodes.pods.get(&uid).map(|pod| pod.key.clone()) else { return };
-        self.patch_pod_status(key, change);
+        let Some(pod) = self.nodes.pods.get(&uid).map(|state| state.pod.clone()) else { return };
+        self.patch_pod_status(&pod, change);
     }
 }

@@ -1,4 +1,4 @@
-//! An index of active Pods that narrows down which ones are deleted first.
+//! An index of active Pods that finds the ones that are deleted first.
 //!
 //! Upstream has no such index: it sorts all Pods of a ReplicaSet to delete even one, so a rollout of N Pods can sort N times.
 
@@ -6,6 +6,7 @@ use super::ranking::{Candidate, Standing, age_rank};
 use crate::controllers::caches::GroupKey;
 use crate::time::SimTime;
 use ecow::EcoString;
+use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
@@ -28,7 +29,7 @@ struct BucketKey {
 struct Bucket {
     /// In order of UID, and without ranks. Never empty.
     pods: VecDeque<Candidate>,
-    /// Covers Pods that have left, too. A wider spread only makes the shortlist longer.
+    /// Covers Pods that have left, too. A spread that is too wide only costs time.
     spread: Spread,
 }
 
@@ -93,47 +94,66 @@ impl Ranks<'_> {
         Candidate { rank, ..Candidate::new(pod) }
     }
 
-    /// Returns a list that contains the `count` Pods of these groups that are deleted first. Returns `None` if their order may have
-    /// cycles, because it then depends on all Pods.
-    ///
-    /// If four nodes have 5, 5, 4 and 3 Ready Pods, only those on the first two can be among the first 10.
-    pub(super) fn shortlist(&self, of_group: impl Fn(&GroupKey) -> bool, count: usize, now: SimTime) -> Option<Vec<Candidate>> {
-        let tier = |key: &BucketKey| (key.standing, Reverse(self.by_node[key.node]));
-        let mut buckets: Vec<_> = self.index.buckets(of_group).map(|(key, bucket)| (tier(key), bucket)).collect();
-        let mut shortlist = Vec::new();
-        while shortlist.len() < count
-            && let Some(first @ (_, Reverse(rank))) = buckets.iter().map(|&(tier, _)| tier).min()
-        {
-            let tied = buckets.iter().filter(|(tier, _)| *tier == first).map(|(_, bucket)| bucket);
-            let per_bucket = match tied.clone().map(|bucket| bucket.spread).reduce(Spread::union)?.order(now) {
-                Order::ByUid => count,
-                Order::Transitive => usize::MAX,
-                Order::MayHaveCycles => return None,
-            };
-            for bucket in tied {
-                shortlist.extend(bucket.pods.iter().take(per_bucket).map(|candidate| Candidate { rank, ..*candidate }));
+    /// Returns the `count` Pods of these groups that are deleted first, in order. Returns `None` if their order may have cycles,
+    /// because it then depends on all other Pods, too.
+    pub(super) fn first(&self, of_group: impl Fn(&GroupKey) -> bool, count: usize, now: SimTime) -> Option<Vec<Candidate>> {
+        let buckets = || self.index.buckets(&of_group).map(|(key, bucket)| ((key.standing, Reverse(self.by_node[key.node])), bucket));
+        let mut first: Vec<(Place, &Candidate)> = Vec::with_capacity(count + 1);
+        for (tier, bucket) in buckets() {
+            let least_seniority = bucket.spread.least_seniority(now);
+            for pod in &bucket.pods {
+                let is_among_first = |place: Place| first.get(count - 1).is_none_or(|(last, _)| place < *last);
+                if !is_among_first(Place { tier, seniority: least_seniority, uid: pod.uid }) {
+                    // The rest of the bucket has higher UIDs.
+                    break;
+                }
+                let place = Place { tier, seniority: Seniority::of(pod, now), uid: pod.uid };
+                if is_among_first(place) {
+                    first.insert(first.partition_point(|(other, _)| *other < place), (place, pod));
+                    first.truncate(count);
+                }
             }
-            buckets.retain(|(tier, _)| *tier != first);
         }
-        Some(shortlist)
+        for same_tier in first.chunk_by(|(a, _), (b, _)| a.tier == b.tier) {
+            let spreads = buckets().filter(|(tier, _)| *tier == same_tier[0].0.tier).map(|(_, bucket)| bucket.spread);
+            if spreads.reduce(Spread::union).is_some_and(|spread| spread.may_have_cycles(now)) {
+                return None;
+            }
+        }
+        Some(first.into_iter().map(|(Place { tier: (_, Reverse(rank)), .. }, pod)| Candidate { rank, ..*pod }).collect())
     }
 }
 
-/// The lowest and highest values of the properties that are compared after the rank.
+/// Sorts Pods as `ranking::less` does, unless that may have cycles.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+struct Place {
+    /// The standing and the rank.
+    tier: (Standing, Reverse<i32>),
+    seniority: Seniority,
+    uid: Uid,
+}
+
+/// The properties that are compared after the rank. Times are binary logarithms.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+struct Seniority {
+    ready_for: Option<i32>,
+    restarts: Reverse<i32>,
+    age: i32,
+}
+
+impl Seniority {
+    fn of(pod: &Candidate, now: SimTime) -> Seniority {
+        let ready_for = pod.ready_since.map(|since| age_rank(since, now));
+        Seniority { ready_for, restarts: Reverse(pod.restarts), age: age_rank(pod.created, now) }
+    }
+}
+
+/// The lowest and highest values among some Pods.
 #[derive(Clone, Copy, Debug)]
 struct Spread {
     ready_since: [Option<i64>; 2],
     restarts: [i32; 2],
     created: [i64; 2],
-}
-
-/// How Pods with the same standing and rank are ordered.
-enum Order {
-    ByUid,
-    Transitive,
-    /// Pods that became Ready in the same second are compared by restarts and age, but those a few seconds apart by UID. The two
-    /// comparisons can contradict each other.
-    MayHaveCycles,
 }
 
 impl Spread {
@@ -152,16 +172,79 @@ impl Spread {
         }
     }
 
-    fn order(self, now: SimTime) -> Order {
+    fn least_seniority(self, now: SimTime) -> Seniority {
+        let [earliest, latest] = self.ready_since;
+        // A missing time counts as the latest.
+        let ready_for = earliest.and(latest).map(|since| age_rank(since, now));
+        Seniority { ready_for, restarts: Reverse(self.restarts[1]), age: age_rank(self.created[1], now) }
+    }
+
+    /// Pods that became Ready in the same second are compared by restarts and age, but those a few seconds apart by UID. A cycle
+    /// needs both kinds of comparison.
+    fn may_have_cycles(self, now: SimTime) -> bool {
         let Spread { ready_since, restarts, created } = self;
-        let age = |since| age_rank(since, now);
-        let same_restarts_and_age = restarts[0] == restarts[1] && age(created[0]) == age(created[1]);
-        if same_restarts_and_age && ready_since[0].map(age) == ready_since[1].map(age) {
-            Order::ByUid
-        } else if same_restarts_and_age || ready_since[0] == ready_since[1] {
-            Order::Transitive
-        } else {
-            Order::MayHaveCycles
+        ready_since[0] != ready_since[1] && (restarts[0] != restarts[1] || age_rank(created[0], now) != age_rank(created[1], now))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::ranking::{POD_DELETION_COST, sort_for_deletion};
+    use super::*;
+    use crate::random::Random;
+    use rollscope_api::pod::{ContainerState, ContainerStatus, PodCondition, PodPhase};
+    use rollscope_api::time::{Time, ZERO};
+
+    /// Draws each property from as many values as `variety` says.
+    fn random_pod(uid: u64, variety: [u64; 6], random: &mut Random) -> Pod {
+        let [node, created, ready_since, restarts, cost, health] = variety.map(|values| random.below(values) as i64);
+        let mut pod = Pod { node_name: "n".repeat(node as usize).into(), ..Pod::default() };
+        (pod.metadata.uid, pod.metadata.creation_timestamp) = (Uid(uid), Some(Time(ZERO.0 + created)));
+        pod.metadata.annotate(POD_DELETION_COST, cost.to_string());
+        pod.status.phase = if health == 3 { PodPhase::Pending } else { PodPhase::Running };
+        pod.status.conditions.push(PodCondition {
+            kind: "Ready",
+            status: health != 2,
+            observed_generation: 0,
+            last_transition_time: (health != 1).then_some(Time(ZERO.0 + 10 + ready_since)),
+            reason: "",
+            message: EcoString::new(),
+        });
+        pod.status.container_statuses.push(ContainerStatus {
+            name: EcoString::new(),
+            image: EcoString::new(),
+            state: ContainerState::Running { started_at: ZERO },
+            last_termination: None,
+            ready: true,
+            started: true,
+            restart_count: restarts as i32,
+        });
+        pod
+    }
+
+    #[test]
+    fn the_index_chooses_the_same_pods_as_a_full_sort() {
+        const SEEDS: u64 = 2_000;
+        let mut answered = 0;
+        for seed in 0..SEEDS {
+            let random = &mut Random::new(seed);
+            let variety = [(); 6].map(|()| [1, 1, 2, 9][random.below(4) as usize]);
+            let mut index = CandidateIndex::default();
+            let mut pods: Vec<Pod> = (1..30 + random.below(100)).map(|uid| random_pod(uid, variety, random)).collect();
+            pods.iter().for_each(|pod| index.update(None, Some(pod)));
+            pods.drain(5..10).for_each(|pod| index.update(Some(&pod), None));
+            for pod in pods.iter_mut().step_by(3) {
+                let old = std::mem::replace(pod, random_pod(pod.metadata.uid.0, variety, random));
+                index.update(Some(&old), Some(pod));
+            }
+            let (count, now) = (1 + random.below(20) as usize, SimTime::from_millis(18_000 + random.below(30_000)));
+            let Some(first) = index.rank_by(|_| true).first(|_| true, count, now) else { continue };
+            let rank = |pod: &Pod| pods.iter().filter(|other| other.node_name == pod.node_name).count() as i32;
+            let mut all: Vec<_> = pods.iter().map(|pod| Candidate { rank: rank(pod), ..Candidate::new(pod) }).collect();
+            sort_for_deletion(&mut all, usize::MAX, now);
+            assert_eq!(first, all[..count], "seed {seed}");
+            answered += 1;
         }
+        assert!(answered > SEEDS / 2 && answered < SEEDS, "the index answered {answered} times");
     }
 }

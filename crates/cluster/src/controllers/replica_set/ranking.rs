@@ -9,7 +9,7 @@ use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
 
 /// Models `PodDeletionCost`.
-const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
+pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// The properties of a Pod that its rank depends on. Times are in nanoseconds since the start.
 #[derive(Clone, Copy, Debug, PartialEq)]

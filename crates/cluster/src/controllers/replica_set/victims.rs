@@ -10,7 +10,10 @@ use crate::cluster::Cluster;
 use crate::controllers::Controller;
 use crate::controllers::state::ControllerState;
 use crate::time::SimTime;
+use rollscope_api::meta::Uid;
+use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
+use std::rc::Rc;
 
 /// Models `getPodsToDelete`.
 pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &ClaimedPods, diff: usize) -> Vec<Victim> {
@@ -23,26 +26,30 @@ pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &Clai
     // The first Pod that stays is needed, too, to say why the one before it is deleted.
     let count = diff + 1;
     // The index may not show yet that Pods were adopted.
-    let shortlist = if pods.has_adopted() { None } else { ranks.shortlist(|group| owns(rs, group), count, now) };
-    let mut candidates = shortlist.unwrap_or_else(|| pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect());
-    sort_for_deletion(&mut candidates, count, now);
-    let victim = |(candidate, because): (&Candidate, _)| Victim { pod: pods.name_of(candidate.uid, cached, rs), because };
-    with_rules(&candidates, now).take(diff).map(victim).collect()
+    let indexed = if pods.has_adopted() { None } else { ranks.first(|group| owns(rs, group), count, now) };
+    let sorted = indexed.unwrap_or_else(|| sort_active_pods(&pods.active_pods(cached, rs), &ranks, count, now));
+    with_rules(&sorted, now).take(diff).map(|(uid, because)| Victim { pod: pods.name_of(uid, cached, rs), because }).collect()
 }
 
 /// Returns all of a ReplicaSet's active Pods in the order in which scaling down would delete them now.
 pub fn deletion_order(cluster: &Cluster, rs: &ReplicaSet) -> Vec<Victim> {
     let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
-    let (pods, cached, ranks) = (ClaimedPods::default(), &state.caches.pods, rank_by_related_pods(state, rs));
-    let mut candidates: Vec<_> = pods.active_pods(cached, rs).iter().map(|pod| ranks.candidate(pod)).collect();
-    sort_for_deletion(&mut candidates, usize::MAX, now);
-    with_rules(&candidates, now).map(|(candidate, because)| Victim { pod: pods.name_of(candidate.uid, cached, rs), because }).collect()
+    let (pods, cached) = (ClaimedPods::default(), &state.caches.pods);
+    let sorted = sort_active_pods(&pods.active_pods(cached, rs), &rank_by_related_pods(state, rs), usize::MAX, now);
+    with_rules(&sorted, now).map(|(uid, because)| Victim { pod: pods.name_of(uid, cached, rs), because }).collect()
 }
 
-/// Pairs each candidate with the rule that ranks it before the next one.
-fn with_rules(sorted: &[Candidate], now: SimTime) -> impl Iterator<Item = (&Candidate, Option<RankingRule>)> {
+/// Only the first `count` candidates are in order.
+fn sort_active_pods(pods: &[Rc<Pod>], ranks: &Ranks<'_>, count: usize, now: SimTime) -> Vec<Candidate> {
+    let mut candidates: Vec<_> = pods.iter().map(|pod| ranks.candidate(pod)).collect();
+    sort_for_deletion(&mut candidates, count, now);
+    candidates
+}
+
+/// Pairs each Pod with the rule that ranks it before the next one.
+fn with_rules(sorted: &[Candidate], now: SimTime) -> impl Iterator<Item = (Uid, Option<RankingRule>)> {
     let rules = sorted.windows(2).map(move |pair| Some(less(&pair[0], &pair[1], now).unwrap_or(RankingRule::Tie)));
-    sorted.iter().zip(rules.chain([None]))
+    sorted.iter().map(|candidate| candidate.uid).zip(rules.chain([None]))
 }
 
 /// Counts the active Pods on each node that belong to ReplicaSets with the same owner. Models `getIndirectlyRelatedPods` and
