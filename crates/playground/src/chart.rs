@@ -206,7 +206,8 @@ pub fn time_axis(branch: &Branch, chart: &Chart, shown: &ShownTime) -> TimeAxis 
         last = shown.played_until.next_multiple_of(LEAP);
         changes.push(last - LEAP);
     }
-    changes.sort_unstable();
+    changes.dedup();
+    changes.sort();
     TimeAxis::new(start, last, &changes, &shown.unfolded)
 }
 

@@ -12,15 +12,14 @@ use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
 use std::rc::Rc;
 
-/// Number of steps between keyframes at first. It doubles whenever there are more than `MAX_KEYFRAMES`.
-const FIRST_INTERVAL: usize = 64;
+/// The least work between two keyframes.
+const MIN_KEYFRAME_DISTANCE: u64 = 256;
 const MAX_KEYFRAMES: usize = 64;
 
 #[derive(Clone, Debug)]
 pub(crate) struct History {
     /// In order. The first one is the start of the branch.
     keyframes: Vec<Simulation>,
-    interval: usize,
     pub(crate) steps: Vec<Rc<Step>>,
     /// Indices of the steps that created or deleted an object, or changed its spec.
     pub(crate) actions: Vec<usize>,
@@ -43,7 +42,6 @@ impl History {
         series.record(&start.cluster);
         History {
             keyframes: vec![start.clone()],
-            interval: FIRST_INTERVAL,
             // Placeholders for the steps that started the empty cluster: indices must match `Simulation::steps`.
             steps: (0..start.steps).map(|_| Rc::new(empty_step())).collect(),
             actions: Vec::new(),
@@ -66,29 +64,28 @@ impl History {
         if step.changed || step.acted {
             self.changes.push(moment.steps);
         }
-        self.record_changes(changes, step.at, moment);
+        self.record_changes(simulation, changes);
         if step.acted && step.kind == StepKind::Sync(Controller::Deployment) {
             self.add_stop(moment);
         }
         self.steps.push(Rc::new(step));
-        let last_keyframe = self.keyframes.last().map_or(0, |keyframe| keyframe.steps);
-        if simulation.steps >= last_keyframe + self.interval {
-            self.add_keyframe(simulation.clone());
-        }
+        self.add_keyframe_if_due(simulation);
     }
 
     /// Records an input with the changes that it made at once. `simulation` is the state after it.
     pub(crate) fn record_input(&mut self, simulation: &Simulation, may_change: bool, changes: &[Change]) {
         self.steps_before_input.push(simulation.steps);
         self.reaches.push(Reach::of(changes, &simulation.cluster));
-        self.record_changes(changes, simulation.cluster.now(), simulation.moment());
+        self.record_changes(simulation, changes);
         if may_change {
             self.add_stop(simulation.moment());
         }
     }
 
-    fn record_changes(&mut self, changes: &[Change], at: SimTime, moment: Moment) {
-        let records = records(changes, at, moment);
+    fn record_changes(&mut self, simulation: &Simulation, changes: &[Change]) {
+        let moment = simulation.moment();
+        self.series.follow(&simulation.cluster, changes);
+        let records = records(changes, simulation.cluster.now(), moment);
         if records.iter().any(Record::is_stop) {
             self.add_stop(moment);
         }
@@ -102,16 +99,16 @@ impl History {
         }
     }
 
-    /// Adds a keyframe. If there are too many, drops every second one.
-    fn add_keyframe(&mut self, keyframe: Simulation) {
-        self.keyframes.push(keyframe);
+    /// Keeps keyframes evenly spread. If there are too many, drops the one whose neighbours are closest to each other.
+    fn add_keyframe_if_due(&mut self, simulation: &Simulation) {
+        let distance = work(simulation) - self.keyframes.last().map_or(0, work);
+        if distance < MIN_KEYFRAME_DISTANCE.max(work(simulation) / MAX_KEYFRAMES as u64) {
+            return;
+        }
+        self.keyframes.push(simulation.clone());
         if self.keyframes.len() > MAX_KEYFRAMES {
-            let mut index = 0;
-            self.keyframes.retain(|_| {
-                index += 1;
-                index % 2 == 1
-            });
-            self.interval *= 2;
+            let gap_without = |&index: &usize| work(&self.keyframes[index + 1]) - work(&self.keyframes[index - 1]);
+            self.keyframes.remove((1..MAX_KEYFRAMES).min_by_key(gap_without).expect("the range is not empty"));
         }
     }
 
@@ -165,6 +162,11 @@ impl History {
         self.series.forget_after(simulation.cluster.now());
         self.keyframes.retain(|keyframe| keyframe.steps <= moment.steps && keyframe.done.len() <= moment.inputs);
     }
+}
+
+/// Estimates the effort to replay a simulation from its start: its steps and writes. A single step can write thousands of times.
+fn work(simulation: &Simulation) -> u64 {
+    simulation.steps as u64 + simulation.cluster.store().resource_version()
 }
 
 fn empty_step() -> Step {

@@ -4,6 +4,7 @@ mod counter;
 
 use crate::rollout::is_complete;
 use counter::PodCounter;
+use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::time::SimTime;
 use std::rc::Rc;
@@ -80,6 +81,11 @@ impl Series {
         &self.samples
     }
 
+    /// Takes note of the latest changes. This is optional, and saves `record` from counting all Pods.
+    pub(crate) fn follow(&mut self, cluster: &Cluster, changes: &[Change]) {
+        self.counter.follow(cluster, changes);
+    }
+
     /// Records the Pods at the end of an instant. Replaces the sample if the instant was recorded before.
     pub(crate) fn record(&mut self, cluster: &Cluster) {
         if self.samples.last().is_some_and(|last| last.at == cluster.now()) {
@@ -94,5 +100,6 @@ impl Series {
     pub(crate) fn forget_after(&mut self, time: SimTime) {
         let kept = self.samples.partition_point(|sample| sample.at <= time);
         self.samples.truncate(kept);
+        self.counter = PodCounter::default();
     }
 }

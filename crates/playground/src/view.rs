@@ -27,9 +27,6 @@ pub use rollscope_cluster::node::{Delay, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};
 
-/// Maximum number of Events in a snapshot. `kubectl get events` lists them all.
-const EVENTS_SHOWN: usize = 200;
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
     /// Virtual time: `1:53`.
@@ -42,8 +39,6 @@ pub struct Snapshot {
     pub nodes: Vec<NodeView>,
     /// The images of all Deployments and ReplicaSets, sorted.
     pub images: Vec<String>,
-    /// Newest first.
-    pub events: Vec<EventView>,
     /// What happened last. `None` if the controllers have done nothing yet.
     pub why: Option<WhyView>,
     /// The waits of each Deployment, in the order of `deployments`.
@@ -89,7 +84,6 @@ pub fn snapshot(cluster: &Cluster, steps: &[Rc<Step>], language: Language) -> Sn
         nodes: node::nodes(cluster, &deployments),
         loose: unowned_view(context),
         images: images(cluster),
-        events: events(cluster, EVENTS_SHOWN, |_| true),
         waits: deployments.iter().map(|deployment| waits(cluster, deployment, language)).collect(),
         why: why(cluster, steps, &deployments, language),
         deployments,

@@ -137,6 +137,7 @@ impl Trial {
         };
         let changes = self.simulation.take_changes();
         if self.has_begun {
+            self.series.follow(&self.simulation.cluster, &changes);
             match command {
                 Some(command) => self.record_hits_of(command, &changes),
                 None => self.record_new_pods(&changes),

@@ -5,30 +5,30 @@ use crate::pod_state::{PodState, available_at};
 use crate::rollout::{hue, is_coming_up, is_complete, owned_replica_sets, revision, version};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
-use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
+use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::util::bounds::bounds_of;
 use rollscope_cluster::controllers::deployment::util::conditions::TIMED_OUT_REASON;
 use rollscope_cluster::controllers::deployment::util::replica_sets::find_new_replica_set;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Remembers the last count, and only examines Pods that have changed since. Few of a thousand Pods change in one instant.
+/// Keeps its counts up to date with each change, because few of a thousand Pods change in one instant.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PodCounter {
-    nodes: Vec<Rc<Node>>,
-    /// Sorted by namespace and name.
-    pods: Vec<(Rc<Pod>, Class)>,
+    /// The resource version for which the counts are valid. If the cluster has another one, all Pods are counted again.
+    version: u64,
+    /// Has no zeros.
+    pods: BTreeMap<Class, u32>,
 }
 
 /// How a Pod is counted, with the UID of its ReplicaSet. Valid until the Pod or its node changes.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Class {
-    /// Has ended, or has no controller.
-    Ignored,
     Terminating(Uid),
     NotReady(Uid),
     /// Ready since a time. Becomes available after `minReadySeconds` without another change.
@@ -49,7 +49,11 @@ struct Counts<'a> {
 impl PodCounter {
     /// Returns a sample for each Deployment, sorted by namespace and name.
     pub(super) fn count(&mut self, cluster: &Cluster) -> Vec<DeploymentSample> {
-        self.classify_changed_pods(cluster);
+        let version = cluster.store().resource_version();
+        if self.version != version {
+            *self = PodCounter { version, pods: BTreeMap::new() };
+            cluster.store().pods().for_each(|pod| self.add(classify(cluster, pod), 1));
+        }
         let all = cluster.store().list(Resource::Deployments).filter_map(|object| match object {
             Object::Deployment(d) => Some(d.as_ref()),
             _ => None,
@@ -60,21 +64,28 @@ impl PodCounter {
         deployments.iter().enumerate().map(|(index, d)| deployment_sample(cluster, d, &of_deployment(index))).collect()
     }
 
-    /// Keeps the classes of Pods that are still the same objects. Classifies all Pods again after a node has changed.
-    fn classify_changed_pods(&mut self, cluster: &Cluster) {
-        let store = cluster.store();
-        let same_nodes = self.nodes.len() == store.nodes().count() && self.nodes.iter().zip(store.nodes()).all(|(a, b)| Rc::ptr_eq(a, b));
-        if !same_nodes {
-            self.nodes = store.nodes().cloned().collect();
-            self.pods.clear();
+    /// Applies the latest changes of the cluster, unless earlier ones were missed or the state of a node has changed.
+    pub(super) fn follow(&mut self, cluster: &Cluster, changes: &[Change]) {
+        let version = cluster.store().resource_version();
+        if self.version + changes.len() as u64 != version || changes.iter().any(changes_node_readiness) {
+            return;
         }
-        let mut known = std::mem::take(&mut self.pods).into_iter().peekable();
-        for pod in store.pods() {
-            if !known.peek().is_some_and(|(old, _)| Rc::ptr_eq(old, pod)) {
-                while known.next_if(|(old, _)| sort_key(old) < sort_key(pod)).is_some() {}
+        self.version = version;
+        for change in changes {
+            let [old, new] = [&change.old, &change.new].map(|object| classify(cluster, object.as_ref()?.as_pod()?));
+            if old != new {
+                self.add(old, -1);
+                self.add(new, 1);
             }
-            let unchanged = known.next_if(|(old, _)| Rc::ptr_eq(old, pod));
-            self.pods.push(unchanged.unwrap_or_else(|| (pod.clone(), classify(cluster, pod))));
+        }
+    }
+
+    fn add(&mut self, class: Option<Class>, pods: i32) {
+        let Some(class) = class else { return };
+        let count = self.pods.entry(class).or_default();
+        *count = count.checked_add_signed(pods).expect("a Pod leaves the class that it was counted in");
+        if *count == 0 {
+            self.pods.remove(&class);
         }
     }
 
@@ -85,35 +96,34 @@ impl PodCounter {
             all.extend(replica_sets.map(|replica_set| Counts { deployment, replica_set, available: 0, unavailable: 0, terminating: 0 }));
         }
         all.sort_by_key(|counts| counts.replica_set.metadata.uid);
-        for (_, class) in &self.pods {
-            let (Class::Terminating(owner) | Class::NotReady(owner) | Class::Ready(owner, _)) = class else { continue };
+        for (class, pods) in &self.pods {
+            let (Class::Terminating(owner) | Class::NotReady(owner) | Class::Ready(owner, _)) = class;
             let Ok(index) = all.binary_search_by_key(owner, |counts| counts.replica_set.metadata.uid) else { continue };
             let counts = &mut all[index];
             let min_ready_seconds = deployments[counts.deployment].spec.min_ready_seconds.max(0) as u32;
             match class {
-                Class::Terminating(_) => counts.terminating += 1,
-                Class::Ready(_, since) if available_at(*since, min_ready_seconds) <= cluster.now() => counts.available += 1,
-                _ => counts.unavailable += 1,
+                Class::Terminating(_) => counts.terminating += pods,
+                Class::Ready(_, since) if available_at(*since, min_ready_seconds) <= cluster.now() => counts.available += pods,
+                _ => counts.unavailable += pods,
             }
         }
         all
     }
 }
 
-fn sort_key(pod: &Pod) -> (&str, &str) {
-    (&pod.metadata.namespace, &pod.metadata.name)
+fn changes_node_readiness(change: &Change) -> bool {
+    let is_ready = |object: &Option<Object>| matches!(object, Some(Object::Node(node)) if node.is_ready());
+    is_ready(&change.old) != is_ready(&change.new)
 }
 
-fn classify(cluster: &Cluster, pod: &Pod) -> Class {
-    let Some(owner) = pod.metadata.controller_of().map(|owner| owner.uid) else { return Class::Ignored };
-    match PodState::of(pod, cluster, 0) {
-        None => Class::Ignored,
-        Some(PodState::Terminating) => Class::Terminating(owner),
-        Some(PodState::Available | PodState::Ready) => {
-            pod.ready_since().map_or(Class::NotReady(owner), |since| Class::Ready(owner, SimTime::from_api(since)))
-        }
-        Some(_) => Class::NotReady(owner),
-    }
+/// Returns `None` for a Pod that has ended or has no controller.
+fn classify(cluster: &Cluster, pod: &Pod) -> Option<Class> {
+    let owner = pod.metadata.controller_of()?.uid;
+    Some(match (PodState::of(pod, cluster, 0)?, pod.ready_since()) {
+        (PodState::Terminating, _) => Class::Terminating(owner),
+        (PodState::Available | PodState::Ready, Some(since)) => Class::Ready(owner, SimTime::from_api(since)),
+        _ => Class::NotReady(owner),
+    })
 }
 
 fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[&Counts<'_>]) -> DeploymentSample {

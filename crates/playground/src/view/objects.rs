@@ -20,7 +20,7 @@ const KINDS: [Resource; 10] = [
     Resource::Leases,
 ];
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ObjectView {
     pub kind: &'static str,
     /// `namespace/name`, or only the name if the kind has no namespaces.
