@@ -19,8 +19,6 @@ use trials::Trials;
 
 /// A new experiment: three nodes. The images of the documentation take a few seconds to start.
 const FIRST_EXPERIMENT: &str = include_str!("first.json");
-/// While the future is not known, `play_to_the_end` does not jump over a longer wait than this.
-const LONG_WAIT: Duration = Duration::from_secs(20);
 
 /// An experiment, with everything that was computed about it.
 pub(crate) struct Engine {
@@ -121,13 +119,9 @@ impl Engine {
     /// Lets virtual time pass while `go_on` returns true, and stops at the last change.
     pub(crate) fn play_to_the_end(&mut self, go_on: &mut dyn FnMut() -> bool) {
         let branch = self.change().branch_mut();
-        while go_on() && !branch.is_at_rest() {
+        // The future comes first, or time would run on after the last change.
+        while branch.look_ahead(go_on) && go_on() && !branch.is_at_rest() {
             let Some(due) = branch.next_due() else { break };
-            // Something must follow a long wait; otherwise time would run on after the last change.
-            let is_long_wait = due > branch.now() + LONG_WAIT;
-            if is_long_wait && (!branch.look_ahead(go_on) || branch.is_at_rest()) {
-                break;
-            }
             branch.advance(due, go_on);
         }
     }

@@ -5,7 +5,7 @@ use crate::browser::dom;
 use crate::browser::room::STAGE_ID;
 use crate::components::{
     DetailPanel, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar, PanelNames, Records,
-    Share, Stage, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
+    Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
 };
 use crate::engine::page::Selection;
 use crate::words::{language, t};
@@ -38,8 +38,7 @@ impl App {
             return restoring(progress, act);
         }
         let (page, settings, layout, lesson) = (&self.page, &self.display.settings, self.layout(), self.lesson.view());
-        // Where there is room for one panel, the details take its place.
-        let shown = if layout.has_one_panel && page.details.is_some() { OpenPanels::default() } else { self.panels().shown(layout) };
+        let shown = self.shown_panels();
         let visit = self.visit(&shown);
         let (line, notice) = self.messages.shown(!layout.has_one_panel);
         let writing = self.lesson.writing.as_ref();
@@ -67,7 +66,7 @@ impl App {
                         <LessonText writing={writing.clone()} act={act.clone()} />
                     }
                     <Stage snapshot={page.snapshot.clone()} choices={self.display.stage.clone()} aimed={page.failures.aimed_pods.clone()}
-                        has_transitions={self.time.has_transitions()} has_commands_ahead={page.clock.has_commands_ahead} preview={page.preview.clone()}
+                        is_fast={self.time.is_fast()} has_commands_ahead={page.clock.has_commands_ahead} preview={page.preview.clone()}
                         is_manifest_open={shown.has(Panel::Manifest)} progress={page.progress} next_step={self.next_step(&shown)} {visit}
                         is_playing={self.time.is_playing()} act={act.clone()} />
                     if layout.is_phone && has_names {
@@ -95,6 +94,12 @@ impl App {
         }
     }
 
+    /// Where there is room for only one panel, the details take its place.
+    pub(super) fn shown_panels(&self) -> OpenPanels {
+        let layout = self.layout();
+        if layout.has_one_panel && self.page.details.is_some() { OpenPanels::default() } else { self.panels().shown(layout) }
+    }
+
     /// Whoever opens a panel other than Why has understood what the page is for.
     fn visit(&self, shown: &OpenPanels) -> Visit {
         let has_tools = Panel::ALL.into_iter().any(|panel| panel != Panel::Why && shown.has(panel));
@@ -116,7 +121,7 @@ impl App {
 
     /// Draws the panels that explain.
     fn draw_right_column(&self, shown: &OpenPanels, visit: Visit) -> Html {
-        let (page, act) = (&self.page, &self.act);
+        let (page, act, is_fast) = (&self.page, &self.act, self.time.is_fast());
         let is_free = !shown.has(Panel::Why) && !shown.has(Panel::Events);
         let has_first_moves = visit.is_untouched && is_free && (!self.layout().has_one_panel || shown.last().is_none());
         html! {
@@ -128,11 +133,13 @@ impl App {
                     <FirstMoves act={act.clone()} />
                 }
                 if shown.has(Panel::Why) {
-                    <Why snapshot={page.snapshot.clone()} action={page.explained.map_or(0, |action| action.number)}
-                        deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} act={act.clone()} />
+                    <Staggered {is_fast} frames=2>
+                        <Why snapshot={page.snapshot.clone()} action={page.explained.map_or(0, |action| action.number)}
+                            deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} act={act.clone()} />
+                    </Staggered>
                 }
                 if shown.has(Panel::Events) {
-                    <Records view={page.records.clone()} act={act.clone()} />
+                    <Staggered {is_fast} frames=4><Records view={page.records.clone()} {is_fast} act={act.clone()} /></Staggered>
                 }
             </div>
         }

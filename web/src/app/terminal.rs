@@ -155,7 +155,8 @@ impl App {
         }
         self.reveal_completion();
         let drawn = self.terminal.drawn_entries.take().filter(|drawn| Rc::ptr_eq(drawn, &self.page.entries));
-        let is_open = dom::is_visible(OUTPUT_ID);
+        // Asking the browser lays out the page, so that happens only for new output.
+        let is_open = self.shown_panels().has(Panel::Kubectl) && (drawn.is_some() || dom::is_visible(OUTPUT_ID));
         if is_open && drawn.is_none() {
             dom::scroll_to_end(OUTPUT_ID);
         }

@@ -87,9 +87,8 @@ impl TimeState {
         self.playing = None;
     }
 
-    /// Pods do not fade from state to state while time runs fast.
-    pub(super) fn has_transitions(&self) -> bool {
-        !self.is_playing() || self.speed <= FASTEST_WITH_FULL_FRAMES
+    pub(super) fn is_fast(&self) -> bool {
+        self.is_playing() && self.speed > FASTEST_WITH_FULL_FRAMES
     }
 
     /// While time runs, the experiment is saved only once a second.
@@ -205,7 +204,7 @@ impl App {
             self.time.is_save_due = true;
             self.announce_moment(None);
         }
-        let is_fast = self.time.speed > FASTEST_WITH_FULL_FRAMES || self.current_fold().is_some();
+        let is_fast = self.time.is_fast() || self.current_fold().is_some();
         let unplayed_ms = std::mem::take(&mut self.time.unplayed_ms) + milliseconds;
         if is_fast && now() - self.time.last_page > PAGE_EVERY_MS {
             (self.time.last_page, self.time.unplayed_ms) = (now(), unplayed_ms);

@@ -1,9 +1,10 @@
-//! Callbacks before each frame, at intervals, and once after a while.
+//! Callbacks after each frame, at intervals, and once after a while.
 
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use web_sys::Performance;
 use yew::Callback;
 
 /// A series of calls. Dropping it ends them.
@@ -25,11 +26,13 @@ impl Drop for Frames {
 
 /// Milliseconds since the page was loaded.
 pub(crate) fn now() -> f64 {
-    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
+    // The engine asks before each step, and finding the clock takes longer than reading it.
+    thread_local!(static CLOCK: Option<Performance> = web_sys::window().and_then(|window| window.performance()));
+    CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }
 
 impl Frames {
-    /// Calls `each` before each frame with the milliseconds since the last call. A hidden page has no frames.
+    /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
     pub(crate) fn start(each: Callback<f64>) -> Frames {
         let control = Rc::<Control>::default();
         request_frame(control.clone(), now(), each);
@@ -50,7 +53,7 @@ impl Frames {
 }
 
 fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
-    let frame = Closure::once_into_js(move || {
+    let call = move || {
         if control.is_stopped.get() {
             return;
         }
@@ -60,7 +63,9 @@ fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
             0 => request_frame(control, now, each),
             rest => after(rest, move || request_frame(control, now, each)),
         }
-    });
+    };
+    // The frame's own task has enough to do with layout and painting.
+    let frame = Closure::once_into_js(move || after(0, call));
     if let Some(window) = web_sys::window() {
         let _ = window.request_animation_frame(frame.unchecked_ref());
     }

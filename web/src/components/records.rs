@@ -4,20 +4,27 @@ use super::icon::icon;
 use super::segments::segments;
 use crate::app::{Action, RecordsAction, TimeAction};
 use crate::browser::dom::input_value;
+use crate::browser::frames::Frames;
 use crate::engine::page::records::{RecordRow, RecordsList, RecordsView};
 use crate::words::{t, tf};
 use rollscope_playground::view::ObjectView;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// About as many rows as fit into the panel.
+const ROWS_AT_ONCE: usize = 10;
+
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RecordsProps {
     pub view: Rc<RecordsView>,
+    /// Time runs too fast to read the rows.
+    pub is_fast: bool,
     pub act: Callback<Action>,
 }
 
 #[component]
-pub(crate) fn Records(RecordsProps { view, act }: &RecordsProps) -> Html {
+pub(crate) fn Records(RecordsProps { view, is_fast, act }: &RecordsProps) -> Html {
+    let rows = &view.rows[..use_row_count(view.rows.len(), *is_fast)];
     let choose = act.reform(|list: RecordsList| Action::Records(RecordsAction::ShowList(list)));
     html! {
         <section class="panel records" aria-label={t("Events")}>
@@ -28,12 +35,28 @@ pub(crate) fn Records(RecordsProps { view, act }: &RecordsProps) -> Html {
                 <input type="search" class="filter" placeholder={t("Filter")} aria-label={tf("Filter {}", &[&view.choices.list.label()])}
                     value={view.choices.filter.clone()} oninput={act.reform(|event: InputEvent| Action::Records(RecordsAction::Filter(input_value(&event))))} />
             </div>
-            if view.choices.list == RecordsList::Objects { { objects(view, act) } } else { { records(view, act) } }
+            if view.choices.list == RecordsList::Objects { { objects(view, act) } } else { { records(view, rows, act) } }
         </section>
     }
 }
 
-fn records(view: &RecordsView, act: &Callback<Action>) -> Html {
+/// Returns how many of `all` rows to draw: only the first ones while time runs fast, and then some more with each frame. Replacing a
+/// hundred rows at once would block a slow device.
+#[hook]
+fn use_row_count(all: usize, is_fast: bool) -> usize {
+    let limit = use_state_eq(|| usize::MAX);
+    let count = all.min(if is_fast { ROWS_AT_ONCE } else { *limit });
+    use_effect_with((is_fast, count, count < all), move |&(_, _, has_more)| {
+        if is_fast || !has_more {
+            limit.set(if is_fast { ROWS_AT_ONCE } else { usize::MAX });
+        }
+        let growing = (has_more && !is_fast).then(|| Frames::start(Callback::from(move |_| limit.set(count + ROWS_AT_ONCE))));
+        move || drop(growing)
+    });
+    count
+}
+
+fn records(view: &RecordsView, rows: &[RecordRow], act: &Callback<Action>) -> Html {
     let is_filtered = !view.choices.filter.is_empty();
     html! {
         <div class="record-rows">
@@ -47,7 +70,9 @@ fn records(view: &RecordsView, act: &Callback<Action>) -> Html {
             if view.rows.is_empty() {
                 <p class="blank">{ if is_filtered { t("Nothing fits the filter.") } else { t("None yet.") } }</p>
             } else {
-                <ul aria-label={tf("{}, newest first", &[&view.choices.list.label()])}>{ for view.rows.iter().map(|row| record(row, act)) }</ul>
+                <ul aria-label={tf("{}, newest first", &[&view.choices.list.label()])}>
+                    { for rows.iter().enumerate().map(|(index, row)| html! { <Record key={index} row={row.clone()} {act} /> }) }
+                </ul>
             }
             { more(view, act) }
         </div>
@@ -62,7 +87,14 @@ fn more(view: &RecordsView, act: &Callback<Action>) -> Html {
     html! { <button type="button" class="rows-button" onclick={show}>{ t("Show more") }<span class="note">{ tf("{} more", &[&view.hidden_count]) }</span></button> }
 }
 
-fn record(row: &RecordRow, act: &Callback<Action>) -> Html {
+#[derive(PartialEq, Properties)]
+struct RecordProps {
+    row: RecordRow,
+    act: Callback<Action>,
+}
+
+#[component]
+fn Record(RecordProps { row, act }: &RecordProps) -> Html {
     let moment = row.moment;
     let go = act.reform(move |_: MouseEvent| Action::Time(TimeAction::GoTo(moment)));
     let class =

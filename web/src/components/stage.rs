@@ -9,6 +9,7 @@ use super::next_line::{NextLine, Visit};
 use super::node_rows::{NodeRows, namespace};
 use super::ruler::Ruler;
 use super::stage_head::{StageHead, welcome};
+use super::staggered::Staggered;
 use super::table::Table;
 use crate::app::{Action, DisplayAction, NextStep, Panel, StageChoices};
 use crate::browser::frames::after;
@@ -30,8 +31,8 @@ pub(crate) struct StageProps {
     pub choices: StageChoices,
     /// Names of the Pods that the aimed failure would hit.
     pub aimed: Rc<BTreeSet<String>>,
-    /// Pods fade from state to state.
-    pub has_transitions: bool,
+    /// Time runs too fast for Pods to fade from state to state.
+    pub is_fast: bool,
     pub has_commands_ahead: bool,
     pub preview: Option<Rc<Preview>>,
     pub is_manifest_open: bool,
@@ -64,7 +65,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let observer = SizeObserver::of_stage(remeasure);
         move || drop(observer)
     });
-    let class = classes!("panel", "stage", props.has_transitions.then_some("has-transitions"), props.visit.is_first.then_some("roomy"));
+    let class = classes!("panel", "stage", (!props.is_fast).then_some("has-transitions"), props.visit.is_first.then_some("roomy"));
     html! {
         <main {class} id={STAGE_ID} tabindex="-1" aria-label={t("Stage")}>
             { match (deployment, &props.preview) {
@@ -144,12 +145,12 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
             }
             <Ruler deployment={deployment.clone()} scale={Scale::of(deployment)} track={room.track} />
             <div class="stage-body">
-                { body(deployment, props, room).unwrap_or_else(|| table(true)) }
+                <Staggered is_fast={props.is_fast} frames=1>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
                 { probe() }
             </div>
             <Legend counts={count_states(deployment)} marked={props.choices.marked} act={props.act.clone()} />
             if props.choices.grouping != Grouping::Table {
-                <div class="sr">{ table(false) }</div>
+                <div class="sr"><Staggered is_fast={props.is_fast} frames=3>{ table(false) }</Staggered></div>
             }
         </>
     }

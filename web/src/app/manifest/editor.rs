@@ -1,6 +1,6 @@
 //! Keeps the CodeMirror editor in step with the manifest. Until it is loaded, a plain text field stands in for it.
 
-use super::super::{Action, App, Message};
+use super::super::{Action, App, Message, Panel};
 use super::ManifestAction;
 use crate::browser::dom;
 use crate::browser::editor::{Editor, Note, load};
@@ -90,8 +90,9 @@ impl App {
 
     /// Loads the editor when the manifest first becomes visible, then sends it changes.
     pub(in crate::app) fn update_editor(&mut self, ctx: &Context<App>) {
+        let is_open = self.shown_panels().has(Panel::Manifest);
         let state = &mut self.manifest.editor;
-        if !state.is_requested && dom::is_visible(FIELD_ID) {
+        if !state.is_requested && is_open && dom::is_visible(FIELD_ID) {
             state.is_requested = true;
             let link = ctx.link().clone();
             load(move || link.send_message(Message::EditorLoaded));

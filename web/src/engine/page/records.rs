@@ -30,7 +30,7 @@ impl RecordsList {
 }
 
 /// Which rows the user has chosen to see.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RecordsChoices {
     pub list: RecordsList,
     /// Only rows that contain this text are shown.
@@ -54,7 +54,7 @@ impl RecordsChoices {
 }
 
 /// An Event, a change of a condition, or a Pod in trouble.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RecordRow {
     /// The moment right after it.
     pub moment: Moment,
@@ -73,7 +73,7 @@ pub(crate) struct RecordRow {
     pub is_explained: bool,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RecordsView {
     pub choices: RecordsChoices,
     /// The newest first.
