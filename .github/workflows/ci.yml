@@ -26,5 +26,5 @@ jobs:
             target
           key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
           restore-keys: cargo-${{ runner.os }}-
-      - run: rustup target add wasm32-unknown-unknown
+      - run: rustup component add rust-src
       - run: .ci/run

@@ -31,7 +31,7 @@ jobs:
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
           node-version: 20
-      - run: rustup target add wasm32-unknown-unknown
+      - run: rustup component add rust-src
       - run: cargo xtask release
       - name: Check that the tag is the version in Cargo.toml
         run: test -f "target/publish/rollscope-${TAG#v}.zip"

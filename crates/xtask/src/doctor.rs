@@ -28,7 +28,7 @@ enum State {
 
 /// Prints the report. Fails if something has to be installed by hand.
 pub(crate) fn run(project: &Project) -> Result<ExitCode> {
-    let findings = [rust(), lints(), wasm_library(project), node_itself(), packages(project), browser(), core_tools()];
+    let findings = [rust(), lints(), wasm_library(), node_itself(), packages(project), browser(), core_tools()];
     for Finding { name, state, detail } in &findings {
         let mark = match state {
             State::Here => "ok     ",
@@ -62,17 +62,12 @@ fn lints() -> Finding {
     }
 }
 
-fn wasm_library(project: &Project) -> Finding {
+fn wasm_library() -> Finding {
     let name = "Wasm standard library";
-    match wasm_std::source() {
-        Some(Source::Toolchain(folder)) => here(name, format!("with the toolchain, in {}", folder.display())),
-        Some(Source::Debian) if wasm_std::debian_sysroot_is_built(project) => here(name, "built from Debian's sources".into()),
-        Some(Source::Debian) => provided(name, "will be built from Debian's sources (half a minute, once)".into()),
-        Some(Source::DebianToInstall) => {
-            provided(name, format!("will be built from Debian's packages {}", wasm_std::DEBIAN_PACKAGES.join(" ")))
-        }
-        Some(Source::Rustup) => provided(name, format!("will be added: rustup target add {}", wasm_std::TARGET)),
-        None => missing(name, format!("install rustup (https://rustup.rs), then run: rustup target add {}", wasm_std::TARGET)),
+    match wasm_std::sources().next() {
+        Some(Source::Toolchain) => here(name, "built from the toolchain's sources".into()),
+        Some(source) => provided(name, format!("built once, with sources from {}", source.name())),
+        None => missing(name, wasm_std::ADVICE.into()),
     }
 }
 

@@ -21,20 +21,26 @@ use crate::wasm_std;
 #[derive(Clone, Copy)]
 pub(crate) struct Module {
     package: &'static str,
-    /// Cargo's option for the part of the package that is compiled.
-    target: &'static str,
+    /// Cargo's options for the part of the package that is compiled.
+    target: &'static [&'static str],
     /// Base name of the files that wasm-bindgen writes: `rollscope.js` and `rollscope_bg.wasm`.
     name: &'static str,
 }
 
-pub(crate) const PAGE: Module = Module { package: "rollscope-web", target: "--bins", name: "rollscope" };
+pub(crate) const PAGE: Module = Module { package: "rollscope-web", target: &["--bins"], name: "rollscope" };
 /// The page that other pages embed.
-pub(crate) const EMBED: Module = Module { package: "rollscope-embed", target: "--lib", name: "rollscope_embed" };
-pub(crate) const BENCH: Module = Module { package: "rollscope-bench", target: "--lib", name: "rollscope_bench" };
+pub(crate) const EMBED: Module = Module { package: "rollscope-embed", target: &["--lib"], name: "rollscope_embed" };
+/// Tests use this library, too. If its manifest named both crate types, Cargo would skip link-time optimisation.
+pub(crate) const BENCH: Module = Module { package: "rollscope-bench", target: &["--lib", "--crate-type=cdylib"], name: "rollscope_bench" };
 
-/// Only features that all current browsers support. `--all-features` produces modules that browsers reject.
-const WASM_OPT_FLAGS: [&str; 9] = [
-    "-Oz",
+const WASM_OPT_FLAGS: [&str; 13] = [
+    // `-Oz` takes four times as long as these passes, and its result is larger with brotli.
+    "--duplicate-function-elimination",
+    "--coalesce-locals",
+    "--reorder-locals",
+    "--optimize-instructions",
+    "--vacuum",
+    // Only features that all current browsers support. `--all-features` produces modules that browsers reject.
     "--enable-bulk-memory",
     "--enable-sign-ext",
     "--enable-mutable-globals",
@@ -62,7 +68,7 @@ impl Profile {
     /// Name of the profile in Cargo.toml.
     fn cargo_name(self) -> &'static str {
         match self {
-            Self::Dev => "dev",
+            Self::Dev => "dev-web",
             Self::Release | Self::Recording => "release-web",
         }
     }
@@ -103,19 +109,9 @@ pub(crate) fn build(project: &Project, module: Module, profile: Profile) -> Resu
 
 /// Returns the path of the Wasm file.
 pub(crate) fn compile(project: &Project, module: Module, profile: Profile) -> Result<PathBuf> {
-    let compiler = wasm_std::provide(project)?;
-    let mut cargo = command::cargo(project);
-    cargo
-        .args(["build", "--package", module.package, module.target, "--target", wasm_std::TARGET])
-        .args(["--profile", profile.cargo_name(), "--message-format=json-render-diagnostics"])
-        .arg("--target-dir")
-        .arg(project.wasm_target())
-        // Only these names tell generic functions apart.
-        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Csymbol-mangling-version=v0")
-        .stderr(Stdio::inherit());
-    if let Some(compiler) = compiler {
-        cargo.env("RUSTC", compiler).env_remove("RUSTUP_TOOLCHAIN").env_remove("LD_LIBRARY_PATH");
-    }
+    let mut cargo = wasm_std::cargo_rustc(project)?;
+    cargo.args(["--package", module.package]).args(module.target);
+    cargo.args(["--profile", profile.cargo_name(), "--message-format=json-render-diagnostics"]).stderr(Stdio::inherit());
     let output = cargo.output().context("cannot start cargo")?;
     if !output.status.success() {
         bail!("{} does not compile", module.package);

@@ -1,7 +1,7 @@
-//! Provides the standard library for `wasm32-unknown-unknown`: from the toolchain, from Debian's packages, or with rustup.
+//! Builds the standard library for `wasm32-unknown-unknown` from its sources, into a private sysroot.
 //!
-//! Debian packages a Rust compiler with the sources of the standard library, so a machine without access to rustup's servers can still
-//! build the page. The Wasm build has its own target folder, because its compiler may differ from the host's.
+//! The prebuilt library is optimised for speed, and would take the page over its budget. The sources come from rustup, or from
+//! conda-forge or Debian, so a machine without access to rustup's servers can build the page, too.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -15,181 +15,140 @@ use crate::project::Project;
 use crate::stamp::{self, Inputs};
 
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
-pub(crate) const DEBIAN_PACKAGES: [&str; 4] = ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm"];
+/// The folder of the sources within an installation of Rust.
+const LIBRARY: &str = "lib/rustlib/src/rust/library";
+const DEBIAN_PACKAGES: [&str; 3] = ["rustc-web", "rust-web-src", "rust-web-llvm"];
 /// A link from the last of these packages to the linker. The linker's package is named like the target of the link, such as `lld-22`.
 const DEBIAN_LINKER: &str = "/usr/bin/rust-lld";
-const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
-const DEBIAN_CARGO: &str = "/usr/bin/cargo";
-const DEBIAN_RUSTLIB: &str = "/usr/lib/rustlib";
+pub(crate) const ADVICE: &str = "install rustup (https://rustup.rs), or your distribution's package rust-src";
 
-/// A way to get the standard library.
-#[derive(Debug, PartialEq, Eq)]
+/// A way to get the sources.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// Installed with the current toolchain, in this folder.
-    Toolchain(PathBuf),
-    /// Built once from the sources in Debian's packages, which are installed.
+    /// They are installed with the current toolchain.
+    Toolchain,
+    CondaForge,
+    /// They need Debian's own compiler, which is much slower than rustup's.
     Debian,
-    /// Like `Debian`, after installing the packages.
-    DebianToInstall,
-    /// Downloaded by rustup.
     Rustup,
 }
 
-/// Returns the first way that works on this machine.
-pub(crate) fn source() -> Option<Source> {
-    if let Some(folder) = toolchain_folder() {
-        return Some(Source::Toolchain(folder));
-    }
-    if debian::are_installed(&DEBIAN_PACKAGES) && Path::new(DEBIAN_LINKER).exists() {
-        return Some(Source::Debian);
-    }
-    if debian::can_install() {
-        return Some(Source::DebianToInstall);
-    }
-    rustup_is_here().then_some(Source::Rustup)
+/// Returns the ways that may work on this machine, in the order in which they are tried.
+pub(crate) fn sources() -> impl Iterator<Item = Source> {
+    let runs = |program: &str| command::output(Command::new(program).arg("--version")).is_ok();
+    [Source::Toolchain, Source::CondaForge, Source::Debian, Source::Rustup].into_iter().filter(move |source| match source {
+        Source::Toolchain => toolchain_root().is_ok_and(|root| root.join(LIBRARY).exists()),
+        Source::CondaForge => runs("micromamba"),
+        Source::Debian => debian::are_installed(&DEBIAN_PACKAGES) || debian::can_install(),
+        Source::Rustup => runs("rustup"),
+    })
 }
 
-/// Makes the library available. Returns the compiler to use with it, if it is not the default one.
-pub(crate) fn provide(project: &Project) -> Result<Option<PathBuf>> {
-    match source() {
-        Some(Source::Toolchain(_)) => Ok(None),
-        Some(Source::Debian) => build_from_debian(project).map(Some),
-        Some(Source::DebianToInstall) => match install_from_debian(project) {
-            Ok(()) => build_from_debian(project).map(Some),
-            // Some releases of Debian lack these packages.
-            Err(error) if rustup_is_here() => {
-                println!("  {error:#}");
-                add_with_rustup().map(|()| None)
+impl Source {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Toolchain => "the toolchain",
+            Self::CondaForge => "conda-forge",
+            Self::Debian => "Debian",
+            Self::Rustup => "rustup",
+        }
+    }
+
+    fn install(self, project: &Project) -> Result<Compiler> {
+        let (rustc, root) = match self {
+            Self::Toolchain => ("rustc", toolchain_root()?),
+            Self::CondaForge => ("rustc", install_from_conda_forge(project)?),
+            Self::Debian => ("/usr/bin/rustc", install_from_debian(project)?),
+            Self::Rustup => {
+                command::run(Command::new("rustup").args(["component", "add", "rust-src"]))?;
+                ("rustc", toolchain_root()?)
             }
-            Err(error) => Err(error),
-        },
-        Some(Source::Rustup) => add_with_rustup().map(|()| None),
-        None => bail!(
-            "no Rust standard library for {TARGET}; install rustup (https://rustup.rs) and run `rustup target add {TARGET}`, \
-             or on Debian 12 run: sudo apt-get install {}",
-            DEBIAN_PACKAGES.join(" ")
-        ),
+        };
+        Ok(Compiler { rustc, library: root.join(LIBRARY) })
     }
 }
 
-fn toolchain_folder() -> Option<PathBuf> {
-    let folder = command::output(Command::new("rustc").args(["--print", "target-libdir", "--target", TARGET])).ok()?;
-    let folder = PathBuf::from(folder);
-    let libraries = files::with_extension(&folder, "rlib").ok()?;
-    (!libraries.is_empty()).then_some(folder)
+/// Returns a command that compiles a package to Wasm. Builds the standard library first, unless that is up to date.
+pub(crate) fn cargo_rustc(project: &Project) -> Result<Command> {
+    let compiler = find_compiler(project)?;
+    let sysroot = project.work("wasm-sysroot");
+    let inputs = Inputs::default().text(&version(compiler.rustc)?).text(include_str!("wasm_std.rs"));
+    stamp::once(&sysroot, &inputs, || compiler.build_sysroot(project, &sysroot))?;
+    let mut cargo = compiler.cargo(project, "rustc", &[&format!("--sysroot={}", sysroot.display())]);
+    cargo.arg("--target-dir").arg(project.wasm_target());
+    Ok(cargo)
 }
 
-fn install_from_debian(project: &Project) -> Result<()> {
-    debian::install(project, &DEBIAN_PACKAGES)?;
-    let linker = Path::new(DEBIAN_LINKER);
-    let target = linker.read_link().with_context(|| format!("Debian's packages have no {DEBIAN_LINKER}"))?;
-    let package = target.file_name().context("a link leads to a file")?.to_string_lossy().into_owned();
-    debian::install(project, &[&package])
+fn find_compiler(project: &Project) -> Result<Compiler> {
+    for source in sources() {
+        match source.install(project) {
+            Ok(compiler) => return Ok(compiler),
+            Err(error) => println!("  cannot get the sources of Rust's standard library from {}: {error:#}", source.name()),
+        }
+    }
+    bail!("the page needs the sources of Rust's standard library: {ADVICE}")
 }
 
-fn add_with_rustup() -> Result<()> {
-    println!("  rustup adds Rust's standard library for {TARGET}, which the page is compiled with.");
-    command::run(Command::new("rustup").args(["target", "add", TARGET]))
-        .with_context(|| format!("the page needs Rust's standard library for {TARGET}"))
+/// A compiler, and the sources of the standard library in the same version.
+struct Compiler {
+    rustc: &'static str,
+    library: PathBuf,
 }
 
-fn rustup_is_here() -> bool {
-    command::output(Command::new("rustup").arg("--version")).is_ok()
+impl Compiler {
+    fn cargo(&self, project: &Project, subcommand: &str, flags: &[&str]) -> Command {
+        // Panic messages contain paths, which should be the same on all machines.
+        let short_paths = format!("--remap-path-prefix={}=library", self.library.display());
+        // Only these names tell generic functions apart.
+        let flags = [flags, &["-Csymbol-mangling-version=v0", &short_paths]].concat();
+        let mut cargo = command::cargo(project);
+        cargo.args([subcommand, "--target", TARGET]).env("RUSTC", self.rustc).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
+        // Debian's compiler must not load the libraries of rustup's.
+        cargo.env_remove("LD_LIBRARY_PATH");
+        cargo
+    }
+
+    fn build_sysroot(&self, project: &Project, sysroot: &Path) -> Result<()> {
+        let (build, installed) = (project.work("wasm-std"), sysroot.join("lib/rustlib").join(TARGET).join("lib"));
+        // Cargo does not notice that earlier builds of the page used another standard library.
+        [&build, &installed, &project.wasm_target()].into_iter().try_for_each(|folder| files::recreate_folder(folder))?;
+        // Link-time optimisation of the page needs the bitcode.
+        let mut cargo = self.cargo(project, "build", &["-Cembed-bitcode=yes", "-Zforce-unstable-if-unmarked"]);
+        cargo.args(["--release", "--locked", "--package", "std", "--features", "optimize_for_size"]);
+        cargo.arg("--manifest-path").arg(self.library.join("Cargo.toml")).arg("--target-dir").arg(&build);
+        // The standard library uses unstable features. Set this for no other command.
+        command::run_logged(project, "Wasm standard library", cargo.env("RUSTC_BOOTSTRAP", "1"))?;
+        for path in files::with_extension(&build.join(TARGET).join("release/deps"), "rlib")? {
+            files::copy(&path, &installed.join(path.file_name().context("a listed file has a name")?))?;
+        }
+        Ok(())
+    }
 }
 
-pub(crate) fn debian_sysroot(project: &Project) -> PathBuf {
-    project.work("wasm-sysroot")
+fn toolchain_root() -> Result<PathBuf> {
+    command::output(Command::new("rustc").args(["--print", "sysroot"])).map(PathBuf::from)
 }
 
-/// Returns whether the library was built from the installed version of the sources.
-pub(crate) fn debian_sysroot_is_built(project: &Project) -> bool {
-    debian_inputs().is_ok_and(|inputs| stamp::is_done(&debian_sysroot(project), &inputs))
+/// Returns a line such as `rustc 1.95.0 (59807616e 2026-04-14)`.
+fn version(rustc: &str) -> Result<String> {
+    command::output(Command::new(rustc).arg("--version").env_remove("LD_LIBRARY_PATH"))
 }
 
-fn debian_inputs() -> Result<Inputs> {
-    let version = command::output(debian_command(DEBIAN_RUSTC).args(["--version", "--verbose"]))?;
-    Ok(Inputs::default().text(&version).text(EMPTY_MANIFEST).text("2"))
-}
-
-/// Builds the library into a private sysroot, unless that is up to date, and returns the compiler that uses it.
-fn build_from_debian(project: &Project) -> Result<PathBuf> {
-    let sysroot = debian_sysroot(project);
-    stamp::once(&sysroot, &debian_inputs()?, || {
-        let library = sysroot.join("lib/rustlib").join(TARGET).join("lib");
-        files::recreate_folder(&sysroot)?;
-        files::create_folder(&library)?;
-        // Cargo does not notice that these were compiled with another standard library.
-        files::recreate_folder(&project.wasm_target())?;
-        let crates = compile_library(project)?;
-        copy_libraries(&crates, &library)?;
-        link_rest_of_rustlib(&sysroot)?;
-        write_compiler(&sysroot)
+fn install_from_conda_forge(project: &Project) -> Result<PathBuf> {
+    let package = format!("rust-src={}", version("rustc")?.split(' ').nth(1).context("rustc names no version")?);
+    let root = project.work("rust-src");
+    stamp::once(&root, &Inputs::default().text(&package), || {
+        let mut micromamba = Command::new("micromamba");
+        micromamba.args(["create", "--yes", "--override-channels", "--channel", "conda-forge", &package, "--prefix"]).arg(&root);
+        command::run_logged(project, &format!("micromamba create {package}"), &mut micromamba)
     })?;
-    Ok(compiler(&sysroot))
+    Ok(root)
 }
 
-const EMPTY_MANIFEST: &str = "[package]\nname = \"empty\"\nversion = \"0.0.0\"\nedition = \"2024\"\n\n[workspace]\n";
-
-/// Compiles the library as a dependency of an empty crate. Returns the folder with the compiled crates.
-fn compile_library(project: &Project) -> Result<PathBuf> {
-    let folder = project.work("wasm-std");
-    files::recreate_folder(&folder)?;
-    files::create_folder(&folder.join("src"))?;
-    files::write(&folder.join("Cargo.toml"), EMPTY_MANIFEST)?;
-    files::write(&folder.join("src/lib.rs"), "#![no_std]\n")?;
-    let target = folder.join("target");
-    let mut build = debian_command(DEBIAN_CARGO);
-    build
-        .current_dir(&folder)
-        .args(["build", "--release", "--target", TARGET, "-Zbuild-std=std,panic_abort", "-Zbuild-std-features=optimize_for_size"])
-        .arg("--target-dir")
-        .arg(&target)
-        .env("RUSTC", DEBIAN_RUSTC)
-        // Building the standard library needs unstable options. Set this for no other command.
-        .env("RUSTC_BOOTSTRAP", "1")
-        // Needed for link-time optimisation of the page.
-        .env("RUSTFLAGS", "-Cembed-bitcode=yes");
-    command::run_logged(project, "Wasm standard library, from Debian's sources", &mut build)?;
-    Ok(target.join(TARGET).join("release/deps"))
-}
-
-fn copy_libraries(from: &Path, to: &Path) -> Result<()> {
-    for path in files::with_extension(from, "rlib")? {
-        let name = path.file_name().context("a listed file has a name")?;
-        if !name.to_string_lossy().starts_with("libempty-") {
-            files::copy(&path, &to.join(name))?;
-        }
-    }
-    Ok(())
-}
-
-/// Links the host library and the linker, which the compiler expects in the same sysroot.
-fn link_rest_of_rustlib(sysroot: &Path) -> Result<()> {
-    for path in files::list(Path::new(DEBIAN_RUSTLIB))? {
-        if !path.ends_with(TARGET) {
-            // `std::os::unix::fs::symlink` would not compile on Windows.
-            command::run(Command::new("ln").arg("-s").arg(path).arg(sysroot.join("lib/rustlib")))?;
-        }
-    }
-    Ok(())
-}
-
-fn write_compiler(sysroot: &Path) -> Result<()> {
-    let path = compiler(sysroot);
-    files::create_folder(&sysroot.join("bin"))?;
-    files::write(&path, &format!("#!/bin/sh\nexec {DEBIAN_RUSTC} --sysroot '{}' \"$@\"\n", sysroot.display()))?;
-    command::run(Command::new("chmod").arg("755").arg(path))
-}
-
-fn compiler(sysroot: &Path) -> PathBuf {
-    sysroot.join("bin/rustc")
-}
-
-/// Returns a command for one of Debian's programs, without the environment variables set by rustup and Cargo.
-fn debian_command(program: &str) -> Command {
-    let mut command = Command::new(program);
-    for variable in ["CARGO", "CARGO_ENCODED_RUSTFLAGS", "CARGO_TARGET_DIR", "LD_LIBRARY_PATH", "RUSTC_WRAPPER", "RUSTUP_TOOLCHAIN"] {
-        command.env_remove(variable);
-    }
-    command
+fn install_from_debian(project: &Project) -> Result<PathBuf> {
+    debian::install(project, &DEBIAN_PACKAGES)?;
+    let target = Path::new(DEBIAN_LINKER).read_link().with_context(|| format!("Debian's packages have no {DEBIAN_LINKER}"))?;
+    let package = target.file_name().context("a link leads to a file")?.to_string_lossy().into_owned();
+    debian::install(project, &[&package])?;
+    Ok("/usr".into())
 }
