@@ -23,10 +23,10 @@ async function measure({ sizes, podsInAll }) {
   const history = new module.History();
   const results = [{ goTo: Array.from({ length: 1_000 }, (_, number) => time(() => history.goTo(number))) }];
   for (const pods of sizes) {
-    for (const oneByOne of [false, true]) {
+    for (const [index, ready] of module.readinessNames().entries()) {
       const repetitions = Math.min(Math.max(Math.floor(podsInAll / pods), 1), 20);
-      const times = Array.from({ length: repetitions }, () => time(() => module.rollOut(pods, oneByOne)));
-      results.push({ pods, oneByOne, milliseconds: Math.min(...times) });
+      const times = Array.from({ length: repetitions }, () => time(() => module.rollOut(pods, index)));
+      results.push({ pods, ready, milliseconds: Math.min(...times) });
     }
   }
   return results;

@@ -1,33 +1,28 @@
-// Measures how smoothly the page works with 1,000 Pods: `node tests/browser/measure.mjs [Pods] [seconds]`, after `cargo xtask build`.
-// Prints how long each part took, and the longest tasks of the main thread in wall-clock time and in processor time. On a busy machine, only
-// the processor time tells what the page needs. At the end it plays a rollout that is stuck, and prints what that costs while nothing happens.
+// Measures how smoothly the page works with 1,000 Pods on a processor that is slowed down four times, and what a stuck rollout costs while
+// nothing happens. Prints a JSON object for each measurement. `cargo xtask bench` runs it.
 import assert from "node:assert/strict";
-
-import { readFileSync } from "node:fs";
 
 import { openPage, setUp, stuckExperiment } from "./harness.mjs";
 
 /** How long the page is observed after each part, in milliseconds. */
 const REST_MS = 1_500;
-/** Longer tasks delay the page noticeably, in milliseconds. */
-const LONG_MS = 50;
-const pods = Number(process.argv[2] ?? 1_000);
-/** How long the stuck rollout is played. */
-const stuckSeconds = Number(process.argv[3] ?? 60);
+const PODS = 1_000;
+const SLOWDOWN = 4;
+const STUCK_SECONDS = 10;
 const [begin, undo] = [[], []];
 const site = setUp({ before: (start) => begin.push(start), after: (stop) => undo.push(stop) });
 const MANIFEST = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
-  replicas: ${pods}
+  replicas: ${PODS}
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: nginx, image: "nginx:1.7.9"}]}
 `;
 
-/** Returns the tasks of the main thread while `doing` runs, with their wall-clock and processor time in milliseconds. */
+/** Returns the durations of the main thread's tasks while `doing` runs, in milliseconds. */
 async function tasksOf(page, doing) {
   const devtools = await page.context().newCDPSession(page);
   const events = [];
@@ -42,36 +37,20 @@ async function tasksOf(page, doing) {
   // The main thread is the one with animation frames.
   const { pid, tid } = events.find(({ name }) => name === "FireAnimationFrame") ?? {};
   const isTask = (event) => event.pid === pid && event.tid === tid && event.name === "ThreadControllerImpl::RunTask";
-  return events.filter(isTask).map(({ dur = 0, tdur = 0 }) => ({ clock: dur / 1_000, processor: tdur / 1_000 }));
+  return events.filter(isTask).map(({ dur = 0 }) => dur / 1_000);
 }
 
-/** Describes the long tasks, the longest first. */
-function long(times) {
-  const found = times.filter((time) => time > LONG_MS).sort((a, b) => b - a);
-  const shown = found.slice(0, 6).map(Math.round).join(", ");
-  return `${found.length}${shown && ` (${shown})`}`;
-}
-
-/** Runs a part and prints how long it took, and its long tasks. */
+/** Runs a part and prints the durations of its tasks. */
 async function part(page, name, doing) {
-  let seconds;
-  const tasks = await tasksOf(page, async () => {
-    const begun = performance.now();
-    await doing();
-    // Includes the next paint. Work that follows in idle time is reported separately.
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-    seconds = ((performance.now() - begun) / 1_000).toFixed(2);
-  });
+  const tasks = await tasksOf(page, doing);
   assert.ok(tasks.length > 0, "the trace holds no task of the page");
-  const clock = await page.getByRole("timer").innerText();
-  const longTasks = [long(tasks.map((task) => task.clock)), long(tasks.map((task) => task.processor))];
-  console.log(`${name.padEnd(12)} ${seconds.padStart(6)} s, at ${clock}; over ${LONG_MS} ms: ${longTasks[0]}; of the processor: ${longTasks[1]}`);
+  console.log(JSON.stringify({ part: name, tasks }));
 }
 
 /** Plays until nothing more happens. */
 async function play(page) {
-  // Playwright's polling uses the main thread too, so it is rare.
-  await page.getByRole("button", { name: "Play" }).click();
+  // Playwright uses the main thread, too. So it neither searches by role nor polls often.
+  await page.locator(".btn.play").press("Enter");
   const isOver = () => document.querySelector(".notice")?.textContent.includes("Nothing more ");
   await page.waitForFunction(isOver, undefined, { timeout: 120_000, polling: 100 });
 }
@@ -80,7 +59,7 @@ async function play(page) {
 async function expectPods(page, version) {
   const drawn = page.getByRole("listbox", { name: `Pods of ${version}` }).locator('[data-state="available"]');
   const counts = await drawn.evaluateAll((all) => all.map((one) => Number(one.getAttribute("data-count") ?? 1)));
-  assert.equal(counts.reduce((sum, count) => sum + count, 0), pods, `the stage does not show ${pods} available Pods of ${version}`);
+  assert.equal(counts.reduce((sum, count) => sum + count, 0), PODS, `the stage does not show ${PODS} available Pods of ${version}`);
 }
 
 /** Drags the handle of the timeline from its end to its middle. */
@@ -92,29 +71,22 @@ async function drag(page) {
   await page.mouse.up();
 }
 
-/** Returns the processor time in seconds and the memory in MB that the page's process has used. */
+/** Returns the processor time in seconds that the page's process has used. */
 async function usage(devtools) {
   const { processInfo } = await devtools.send("SystemInfo.getProcessInfo");
-  const renderers = processInfo.filter(({ type }) => type === "renderer").sort((a, b) => b.cpuTime - a.cpuTime);
-  const status = readFileSync(`/proc/${renderers[0].id}/status`, "utf8");
-  return { seconds: renderers[0].cpuTime, megabytes: Number(/VmRSS:\s+(\d+)/.exec(status)[1]) / 1_024 };
+  return Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ cpuTime }) => cpuTime));
 }
 
-/** Plays a rollout that has been stuck for more than ten minutes, and prints the use of processor and memory six times. */
+/** Plays a rollout that has been stuck for more than ten minutes, and prints the share of a core that it uses. */
 async function playStuck() {
   const page = await openPage({ after: () => {} }, site, { width: 1440, height: 900, saved: stuckExperiment(640), panels: ["why"] });
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const devtools = await site.browser.newBrowserCDPSession();
   await page.getByRole("button", { name: "Play" }).click();
   await page.waitForTimeout(REST_MS);
-  let last = await usage(devtools);
-  for (let part = 0; part < 6; part += 1) {
-    await page.waitForTimeout((stuckSeconds * 1_000) / 6);
-    const now = await usage(devtools);
-    const share = ((now.seconds - last.seconds) * 600) / stuckSeconds;
-    console.log(`stuck        at ${await page.getByRole("timer").innerText()}: ${share.toFixed(1)} % of a core, ${now.megabytes.toFixed(0)} MB`);
-    last = now;
-  }
+  const before = await usage(devtools);
+  await page.waitForTimeout(STUCK_SECONDS * 1_000);
+  console.log(JSON.stringify({ shareWhileStuck: ((await usage(devtools)) - before) / STUCK_SECONDS }));
 }
 
 /** Rolls out a large Deployment and moves through its history. */
@@ -122,20 +94,22 @@ async function playMany() {
   const page = await openPage({ after: () => {} }, site, { width: 1440, height: 900 });
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.locator("select.speed").first().selectOption("7");
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
   await part(page, "typing", async () => {
     await page.locator(".cm-content").click();
     await page.keyboard.press("Control+a");
     await page.keyboard.insertText(MANIFEST);
   });
   await part(page, "apply", () => page.locator(".manifest .btn", { hasText: "Apply" }).click());
-  await part(page, "come up", () => play(page));
+  await part(page, "play: create", () => play(page));
   await expectPods(page, "1.7.9");
   await part(page, "set image", async () => {
     const line = page.locator(".terminal input");
     await line.fill("kubectl set image deployment/web nginx=nginx:1.9.1");
     await line.press("Enter");
   });
-  await part(page, "roll", () => play(page));
+  await part(page, "play: update", () => play(page));
   await expectPods(page, "1.9.1");
   const key = (name) => () => page.locator(".slider").press(name);
   await part(page, "Home", key("Home"));
@@ -144,13 +118,12 @@ async function playMany() {
   await part(page, "drag", () => drag(page));
   await part(page, "forward", key("ArrowRight"));
   await part(page, "next event", () => page.locator('.transport [aria-label="Next event"]').click());
-  // The next page then has the only busy process.
-  await page.context().close();
+  await page.close();
 }
 
 for (const start of begin) await start();
 try {
-  if (pods > 0) await playMany();
+  await playMany();
   await playStuck();
 } finally {
   for (const stop of undo) await stop();

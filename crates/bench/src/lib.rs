@@ -1,6 +1,7 @@
 //! The rollout that is measured: creates a Deployment, waits until all Pods are available, and updates its image.
 
-use rollscope_cluster::cluster::ClusterConfig;
+use rollscope_cluster::cluster::{Cluster, ClusterConfig};
+use rollscope_cluster::controllers::deployment::util::rollout::deployment_complete;
 use rollscope_cluster::node::{Delay, ImageBehaviour};
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::Command;
@@ -12,36 +13,61 @@ use std::time::Duration;
 pub enum Readiness {
     /// All Pods that are created together become ready together, so one sync sees them all.
     Together,
-    /// Pods become ready one after another within ten seconds, and each one causes syncs of its own.
+    /// Pods take one of 97 different times to become ready.
+    InGroups,
+    /// Pods become ready one after another within ten seconds, and each one causes syncs of its own. The oracle's `--spread`.
     OneByOne,
 }
 
+impl Readiness {
+    pub const ALL: [Readiness; 3] = [Readiness::Together, Readiness::InGroups, Readiness::OneByOne];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Readiness::Together => "together",
+            Readiness::InGroups => "in groups",
+            Readiness::OneByOne => "one by one",
+        }
+    }
+
+    fn delays_ms(self) -> Vec<u64> {
+        match self {
+            Readiness::Together => vec![1_000],
+            Readiness::InGroups => (1..=97).map(|k| 1_000 + k * 37).collect(),
+            // 7919 and 9973 are prime, so the delays jump back and forth and none is used twice.
+            Readiness::OneByOne => (0..9_973).map(|k| 1_000 + k * 7_919 % 9_973).collect(),
+        }
+    }
+}
+
 const IMAGES: [&str; 2] = ["nginx:1.14.2", "nginx:1.16.1"];
-const LIMIT: Duration = Duration::from_secs(3_600);
+/// The interval at which the oracle checks whether a rollout is complete.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Creates Pods and updates all of them. Returns the number of writes to the API server.
 pub fn roll_out(pods: u32, readiness: Readiness) -> u64 {
     let mut simulation = Simulation::new(&config(pods, readiness));
     for image in IMAGES {
         simulation.run(&Command::Apply(manifest(pods, image).into()));
-        let until = simulation.cluster.now() + LIMIT;
-        while simulation.next_due().is_some_and(|due| due <= until) {
-            simulation.step(until);
-            simulation.take_changes();
+        while !is_complete(&simulation.cluster) {
+            assert!(simulation.next_due().is_some(), "the rollout is stuck");
+            let until = simulation.cluster.now() + POLL_INTERVAL;
+            while simulation.step(until).is_some() {
+                simulation.take_changes();
+            }
         }
     }
     simulation.cluster.store().resource_version()
 }
 
+fn is_complete(cluster: &Cluster) -> bool {
+    let d = cluster.store().deployment("default/web").expect("the manifest is valid");
+    deployment_complete(d, &d.status) && d.status.terminating_replicas == Some(0)
+}
+
 fn config(pods: u32, readiness: Readiness) -> ClusterConfig {
-    let behaviour = match readiness {
-        Readiness::Together => ImageBehaviour::default(),
-        Readiness::OneByOne => {
-            // 7919 and 9973 are prime, so the delays jump back and forth and none is used twice.
-            let delays = (0..9_973).map(|k| Duration::from_millis(1_000 + k * 7_919 % 9_973)).collect();
-            ImageBehaviour { ready: Some(Delay::InTurn(delays)), ..ImageBehaviour::default() }
-        }
-    };
+    let delays = readiness.delays_ms().into_iter().map(Duration::from_millis).collect();
+    let behaviour = ImageBehaviour { ready: Some(Delay::InTurn(delays)), ..ImageBehaviour::default() };
     let images = IMAGES.map(|image| (image.to_string(), behaviour.clone()));
     ClusterConfig { nodes: pods / 100 + 1, images: images.into(), ..ClusterConfig::default() }
 }
@@ -102,9 +128,14 @@ pub mod browser {
     use super::{History, Readiness, roll_out};
     use wasm_bindgen::prelude::wasm_bindgen;
 
+    #[wasm_bindgen(js_name = readinessNames)]
+    pub fn readiness_names() -> Vec<String> {
+        Readiness::ALL.map(|readiness| readiness.name().to_string()).into()
+    }
+
     #[wasm_bindgen(js_name = rollOut)]
-    pub fn roll_out_in_browser(pods: u32, one_by_one: bool) -> f64 {
-        roll_out(pods, if one_by_one { Readiness::OneByOne } else { Readiness::Together }) as f64
+    pub fn roll_out_in_browser(pods: u32, readiness: usize) -> f64 {
+        roll_out(pods, Readiness::ALL[readiness]) as f64
     }
 
     #[wasm_bindgen(js_name = History)]

@@ -12,7 +12,7 @@ const PODS_IN_ALL: u32 = 20_000;
 fn main() {
     println!("{}", measure_history());
     for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()) {
-        for readiness in [Readiness::Together, Readiness::OneByOne] {
+        for readiness in Readiness::ALL {
             println!("{}", measure_rollout(pods, readiness));
         }
     }
@@ -29,7 +29,7 @@ fn measure_rollout(pods: u32, readiness: Readiness) -> Value {
     });
     json!({
         "pods": pods,
-        "oneByOne": readiness == Readiness::OneByOne,
+        "ready": readiness.name(),
         "writes": writes,
         "milliseconds": milliseconds.fold(f64::INFINITY, f64::min),
         "allocations": memory.count_total,

@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: speed and memory of the engine, natively and in Chromium, and the size of the page.
+//! `cargo xtask bench`: speed and memory of the engine, natively and in Chromium, and the size and smoothness of the page.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -11,11 +11,14 @@ use crate::chromium;
 use crate::command;
 use crate::files;
 use crate::node;
+use crate::page_build::test_dist;
 use crate::project::Project;
 use crate::rivals;
 use crate::sizes;
 use crate::wasm::{self, Profile};
 
+/// Longer tasks delay the page noticeably.
+const LONG_TASK_MS: f64 = 50.0;
 const PODS: [u32; 5] = [10, 100, 1_000, 10_000, 100_000];
 
 #[derive(Args)]
@@ -45,7 +48,9 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
     let oracle = options.oracle.as_deref().map(|path| rivals::oracle(path, &native)).transpose()?;
     let peer = options.peer.then(|| rivals::peer(project, &native)).transpose()?;
     sizes::run(project)?;
-    let all = json!({ "native": native, "chromium": chromium, "oracle": oracle, "peer": peer });
+    let page = measurements(browser_script(project, "measure.mjs")?.env("ROLLSCOPE_DIST", test_dist(project)))?;
+    print_page(&page);
+    let all = json!({ "native": native, "chromium": chromium, "page": page, "oracle": oracle, "peer": peer });
     files::write(&options.json, &format!("{all:#}\n"))
 }
 
@@ -59,8 +64,14 @@ fn measurements(program: &mut Command) -> Result<Vec<Value>> {
 fn in_chromium(project: &Project, pods: &[String]) -> Result<Command> {
     node::install_packages(project)?;
     let folder = wasm::build(project, wasm::BENCH, Profile::Release)?;
+    let mut program = browser_script(project, "engine.mjs")?;
+    program.arg(folder).args(pods);
+    Ok(program)
+}
+
+fn browser_script(project: &Project, name: &str) -> Result<Command> {
     let mut program = Command::new("node");
-    program.arg("tests/browser/engine.mjs").arg(folder).args(pods).current_dir(project.root());
+    program.arg(project.root().join("tests/browser").join(name));
     program.env("CHROME", chromium::provide(project)?);
     Ok(program)
 }
@@ -73,14 +84,14 @@ fn print_rollouts(native: &[Value], chromium: &[Value]) {
     );
     for row in native.iter().filter(|row| row["pods"].is_number()) {
         let number = |key: &str| row[key].as_f64().unwrap_or(f64::NAN);
-        let same = |other: &&Value| other["pods"] == row["pods"] && other["oneByOne"] == row["oneByOne"];
+        let same = |other: &&Value| other["pods"] == row["pods"] && other["ready"] == row["ready"];
         let in_page = chromium.iter().find(same).and_then(|other| other["milliseconds"].as_f64()).unwrap_or(f64::NAN);
         let milliseconds = number("milliseconds");
         println!(
             "{:>7} {:<10} {:>9} {milliseconds:>11.1} {:>10.2} {:>16.1} {:>9.1} {in_page:>12.1} {:>7.2}",
-            row["pods"],
-            if row["oneByOne"] == true { "one by one" } else { "together" },
-            row["writes"],
+            number("pods"),
+            row["ready"].as_str().unwrap_or_default(),
+            number("writes"),
             milliseconds * 1e3 / number("writes"),
             number("allocations") / number("pods"),
             number("peakBytes") / 1e6,
@@ -93,12 +104,30 @@ fn print_history(native: &[Value], chromium: &[Value]) {
     println!("Going to any moment of ten minutes with 1,000 Pods, in ms:");
     for (name, rows) in [("native", native), ("Chromium", chromium)] {
         let Some(row) = rows.iter().find(|row| row["goTo"].is_array()) else { continue };
-        let mut times: Vec<f64> = row["goTo"].as_array().into_iter().flatten().filter_map(Value::as_f64).collect();
-        times.sort_by(f64::total_cmp);
+        let times = sorted(&row["goTo"]);
         let percentile = |percent: usize| times.get(times.len() * percent / 100).copied().unwrap_or(f64::NAN);
         println!("  {name}: median {:.1}, 99th percentile {:.1}", percentile(50), percentile(99));
         if let Some(bytes) = row["bytes"].as_f64() {
             println!("  The history with its keyframes takes {:.1} MB.", bytes / 1e6);
         }
     }
+}
+
+fn print_page(rows: &[Value]) {
+    println!("The page with 1,000 Pods and all panels, on a processor that is slowed down four times:");
+    for row in rows {
+        if let Some(part) = row["part"].as_str() {
+            let tasks = sorted(&row["tasks"]);
+            let (long, longest) = (tasks.iter().filter(|&&task| task > LONG_TASK_MS).count(), tasks.last().unwrap_or(&0.0));
+            println!("  {part:<13} {long:>3} of {:>5} tasks over {LONG_TASK_MS} ms, the longest {longest:.0} ms", tasks.len());
+        } else if let Some(share) = row["shareWhileStuck"].as_f64() {
+            println!("Playing a stuck rollout of three Pods takes {:.1} % of a core.", share * 100.0);
+        }
+    }
+}
+
+fn sorted(numbers: &Value) -> Vec<f64> {
+    let mut numbers: Vec<f64> = numbers.as_array().into_iter().flatten().filter_map(Value::as_f64).collect();
+    numbers.sort_by(f64::total_cmp);
+    numbers
 }

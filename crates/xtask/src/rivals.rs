@@ -57,12 +57,12 @@ pub(crate) fn peer(project: &Project, native: &[Value]) -> Result<Value> {
 
 /// Prints a time, and how many times as long as ours it is.
 fn compare(pods: u32, one_by_one: bool, milliseconds: f64, native: &[Value]) -> Value {
-    let same = |row: &&Value| row["pods"] == pods && row["oneByOne"] == one_by_one;
+    let ready = if one_by_one { "one by one" } else { "together" };
+    let same = |row: &&Value| row["pods"] == pods && row["ready"] == ready;
     let ours = native.iter().find(same).and_then(|row| row["milliseconds"].as_f64());
     let ratio = ours.map(|ours| milliseconds / ours);
-    let ready = if one_by_one { "one by one" } else { "together" };
     println!("  {pods} Pods, ready {ready}: {milliseconds:.0} ms, {:.0} times as long", ratio.unwrap_or(f64::NAN));
-    json!({ "pods": pods, "oneByOne": one_by_one, "milliseconds": milliseconds, "ratio": ratio })
+    json!({ "pods": pods, "ready": ready, "milliseconds": milliseconds, "ratio": ratio })
 }
 
 #[cfg(test)]
