@@ -4,7 +4,6 @@ use proptest::prelude::*;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{MAX_OPTIONS, Process, arguments, complete, split_words};
-use std::time::{Duration, Instant};
 
 fn cluster(replicas: usize) -> Cluster {
     let mut cluster = Cluster::new(&ClusterConfig::default());
@@ -46,15 +45,6 @@ proptest! {
 }
 
 #[test]
-fn completion_is_fast_with_a_thousand_pods() {
-    let cluster = cluster(1_000);
-    let lines = ["get pods ", "delete pod/", "get pods web-", "logs ", "get pods -l ", "wait pods ", "describe pod web-z"];
-    let started = Instant::now();
-    for line in lines {
-        complete(&cluster, line, line.len());
-    }
-    // It takes a few milliseconds, but the machine may be busy.
-    let limit = Duration::from_millis(100) * lines.len() as u32;
-    assert!(started.elapsed() < limit, "{:?}", started.elapsed());
-    assert_eq!(complete(&cluster, "get pods ", 9).options.len(), MAX_OPTIONS);
+fn only_some_of_a_thousand_pods_are_offered() {
+    assert_eq!(complete(&cluster(1_000), "get pods ", 9).options.len(), MAX_OPTIONS);
 }

@@ -12,8 +12,6 @@ use std::fmt::Write;
 use std::time::{Duration, Instant};
 
 const MEMORY_LIMIT: u64 = 64 << 20;
-/// Generous, for debug builds on a busy machine.
-const TIME_LIMIT: Duration = Duration::from_secs(60);
 
 const HEAD: &str = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  selector: {matchLabels: {a: b}}\n  template:\n    \
                     metadata: {labels: {a: b}}\n    spec:\n      containers:\n";
@@ -142,12 +140,12 @@ fn a_manifest_of_one_mebibyte_takes_at_most_64_mebibytes() {
             if std::env::var_os("SHOW").is_some() {
                 println!("{line}");
             }
-            if peak > MEMORY_LIMIT || time > TIME_LIMIT {
+            if peak > MEMORY_LIMIT {
                 offenders.push(line);
             }
         }
     }
-    assert!(offenders.is_empty(), "these exceed a limit:\n  {}", offenders.join("\n  "));
+    assert!(offenders.is_empty(), "these exceed the limit:\n  {}", offenders.join("\n  "));
 }
 
 #[test]

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 
-import { axe, newContext, screenshot, setUp } from "./harness.mjs";
+import { axe, newContext, newPage, screenshot, setUp } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const EXAMPLE = "scenario/frontend";
@@ -41,7 +41,7 @@ const isReady = (page) => page.locator("rollscope-figure iframe.ready").first().
 for (const width of [320, 680, 1000]) {
   for (const theme of ["light", "dark"]) {
     test(`a figure of ${width} px in the ${theme} theme`, async (t) => {
-      const page = await (await newContext(t, site)).newPage();
+      const page = await newPage(t, site);
       await page.setViewportSize({ width, height: 900 });
       await page.goto(`${site.url}embed.html?theme=${theme}&at=0:50#${EXAMPLE}`);
       await page.locator("[data-state=ready]").waitFor();

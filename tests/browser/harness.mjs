@@ -10,7 +10,7 @@
 //     assert.deepEqual(page.problems, []);
 //   });
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 
@@ -32,6 +32,7 @@ const FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  "--process-per-site", // See `newPage`.
 ];
 
 export const WINDOWS = {
@@ -47,14 +48,18 @@ const source = (name) => readFileSync(join(root, "web/src", name), "utf8");
 /** A new experiment in which the typing mistake of the documentation, nginx:1.91, cannot be pulled. */
 const EMPTY_EXPERIMENT = savedExperiment({ scenario: withMistake(source("first.json")), seconds: 0, draft: source("first.yaml") });
 
-/** Starts the server and the browser before the tests of a file, and stops them afterwards. */
+let sharedSite;
+
+/** Starts the server and the browser before the tests, and stops them afterwards. All files in one process share them. */
 export function setUp({ before, after }) {
-  const site = {};
+  if (sharedSite) return sharedSite;
+  const site = (sharedSite = {});
   before(async () => {
     const folder = resolve(root, process.env.ROLLSCOPE_DIST ?? "dist");
     assert.ok(existsSync(join(folder, "index.html")), `${folder} has no page: run cargo xtask build`);
     site.server = await serveFolder(folder);
     site.url = site.server.url;
+    site.modules = readdirSync(folder).filter((name) => name.endsWith(".wasm"));
     const executablePath = process.env.CHROME ?? BROWSERS.find((path) => existsSync(path));
     assert.ok(executablePath, "no Chromium: install one, or set the environment variable CHROME to its path");
     site.browser = await chromium.launch({ executablePath, args: FLAGS, headless: true });
@@ -78,7 +83,32 @@ export async function newContext(t, site, { keepsOffline = false } = {}) {
 }
 
 /**
- * Opens the page in a context of its own and waits until the app is drawn.
+ * Returns a tab with an empty storage. It closes with the test.
+ *
+ * A new context would start a process and compile the Wasm modules again, which takes longer than most tests. So tests take turns in one
+ * context, in which an idle tab keeps the process and the compiled modules alive.
+ */
+export async function newPage(t, site) {
+  site.idleTab ??= await openIdleTab(site);
+  const isInUse = site.idleTab.context().pages().length > 1;
+  if (isInUse) return (await newContext(t, site)).newPage();
+  await site.idleTab.evaluate(() => localStorage.clear());
+  const page = await site.idleTab.context().newPage();
+  t.after(() => page.close());
+  return page;
+}
+
+async function openIdleTab(site) {
+  const tab = await (await newContext({ after: () => {} }, site)).newPage();
+  await tab.goto(new URL("licenses.txt", site.url).href);
+  await tab.evaluate(async (names) => {
+    globalThis.modules = await Promise.all(names.map((name) => WebAssembly.compileStreaming(fetch(name))));
+  }, site.modules);
+  return tab;
+}
+
+/**
+ * Opens the page with an empty storage and waits until the app is drawn.
  *
  * By default there is an empty experiment with the first manifest, and all panels are open; where only one fits, this is the manifest.
  * `saved` is the text of another experiment that the tab has saved, and `panels` are other open panels. With `isFirstVisit`, nothing is
@@ -88,7 +118,7 @@ export async function newContext(t, site, { keepsOffline = false } = {}) {
 export async function openPage(t, site, options = {}) {
   const { context, isFirstVisit = false, path = "", width = 1280, height = 800, theme = "light" } = options;
   const saved = options.saved ?? (isFirstVisit ? undefined : EMPTY_EXPERIMENT);
-  const page = await (context ?? (await newContext(t, site))).newPage();
+  const page = await (context?.newPage() ?? newPage(t, site));
   page.setDefaultTimeout(TIMEOUT_MS);
   page.problems = watchProblems(page, site.url);
   waitForDrawing(page);
@@ -200,8 +230,9 @@ export async function moveToEnd(page) {
 export const readSaved = (page) =>
   page.evaluate(() => JSON.parse(localStorage.getItem(`rollscope.experiment.${sessionStorage.getItem("rollscope.tab")}`)));
 
-/** Saves a screenshot in `target/screenshots`. */
+/** Saves a screenshot in `target/screenshots` if the environment variable SCREENSHOTS is set. */
 export async function screenshot(page, name) {
+  if (!process.env.SCREENSHOTS) return;
   const folder = resolve(root, "target/screenshots");
   mkdirSync(folder, { recursive: true });
   await page.screenshot({ path: join(folder, `${name}.png`) });
@@ -234,9 +265,10 @@ function watchProblems(page, url) {
 /** Returns axe-core's findings for WCAG 2.2 AA, one line per element. `options` are those of `axe.run`. */
 export async function axe(page, options = {}) {
   // The page's policy forbids foreign scripts, but not what Playwright evaluates.
-  await page.evaluate(axeSource);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axeSource);
   const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
-  const { violations } = await page.evaluate((given) => globalThis.axe.run(document, given), {
+  const violations = await page.evaluate(async (given) => (await globalThis.axe.run(document, given)).violations, {
+    resultTypes: ["violations"],
     runOnly: { type: "tag", values: tags },
     ...options,
   });

@@ -213,6 +213,7 @@ test("lessons fit all windows", async (t) => {
       await lesson(page).getByRole("button", { name: /^6 / }).click();
       await look("turn");
       assert.deepEqual(page.problems, []);
+      await page.close();
     }
   }
 });

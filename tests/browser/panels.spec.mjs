@@ -83,6 +83,7 @@ test("each failure can be injected by keyboard, and aiming it changes nothing", 
   await first.locator(".failure-name").first().waitFor();
   const ids = await first.locator(".failure-name").evaluateAll((buttons) => buttons.map((button) => button.id));
   assert.equal(ids.length, 13);
+  await first.close();
   for (const id of ids) {
     await t.test(id, async (t) => {
       const page = await openWith(t, scenarioWith(), 20);

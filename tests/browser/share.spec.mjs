@@ -149,6 +149,7 @@ test("S opens the dialog and Enter copies the link, also where the clipboard is 
     await page.keyboard.press("Escape");
     assert.ok(!(await dialog(page).isVisible()));
     assert.deepEqual(page.problems, []);
+    await page.close();
   }
 });
 
@@ -172,6 +173,7 @@ test("the dialog says what the link holds, and shows a QR code that fills the sc
       await page.keyboard.press("Escape");
       assert.ok(await dialog(page).isVisible(), "Escape closes the code first");
       assert.deepEqual(page.problems, []);
+      await page.close();
     }
   }
 });
@@ -236,6 +238,7 @@ test("the figure and its choices have room in every window", async (t) => {
       assert.ok(await dialog(page).evaluate((dialog) => dialog.scrollWidth <= dialog.clientWidth), "nothing is cut off at the side");
       assert.ok((await page.locator("#shared-text").boundingBox()).width > 300, "there is room for the text");
       assert.deepEqual(page.problems, []);
+      await page.close();
     }
   }
 });

@@ -1,12 +1,14 @@
 //! Installs Debian packages, so that CI machines get a browser and the Wasm standard library without manual steps.
 
+use std::fs::File;
 use std::path::Path;
 use std::process::Command;
 use std::sync::OnceLock;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 
 use crate::command;
+use crate::files;
 use crate::project::Project;
 
 /// Returns whether this is Debian or a distribution based on it.
@@ -32,6 +34,10 @@ fn is_installed(package: &str) -> bool {
 pub(crate) fn install(project: &Project, packages: &[&str]) -> Result<()> {
     static ARCHIVE_ASKED: OnceLock<()> = OnceLock::new();
 
+    // apt-get fails if it is running already, and the page is built by another process while browsers are installed.
+    files::create_folder(&project.work(""))?;
+    let lock = File::create(project.work("apt.lock")).context("cannot create a lock file")?;
+    lock.lock().context("cannot wait for another installation")?;
     let missing: Vec<&str> = packages.iter().copied().filter(|package| !is_installed(package)).collect();
     if missing.is_empty() {
         return Ok(());

@@ -20,6 +20,7 @@ mod files;
 mod firefox;
 mod hosts;
 mod licenses;
+mod lint;
 mod live;
 mod node;
 mod offline;
@@ -76,8 +77,10 @@ enum Task {
         #[arg(long, default_value = "target/site")]
         out: PathBuf,
     },
-    /// Run every check: format, lints, tests, documentation, the page in a browser
+    /// Run all tests: native, conformance, simulation, and the page in a browser
     Test(test::Options),
+    /// Check the code with rustfmt, Clippy and rustdoc
+    Lint,
     /// Measure the engine's speed and memory, and the page's size
     Bench(bench::Options),
     /// Print how much a visitor downloads, and which crates the code comes from
@@ -118,6 +121,7 @@ fn run(task: Task) -> Result<ExitCode> {
         Task::Release { out } => release::run(&project, &project.root().join(out))?,
         Task::Site { archives, out } => site::run(&project.root().join(archives), &project.root().join(out))?,
         Task::Test(options) => return test::run(&project, &options),
+        Task::Lint => lint::run(&project)?,
         Task::Profile => profile::record(&project)?,
         Task::Sizes => sizes::run(&project)?,
         Task::Bench(options) => bench::run(&project, &options)?,

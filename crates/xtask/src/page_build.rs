@@ -1,4 +1,4 @@
-//! Builds the page in the background while the native checks run, because compiling and linking often leave a core idle.
+//! Builds the page in the background while the native tests run, because compiling and linking often leave a core idle.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 use crate::command;
 use crate::project::Project;
 
-/// A running `cargo xtask build`. It is a separate process, so that its output does not mix with that of the native checks.
+/// A running `cargo xtask build`. It is a separate process, so that its output does not mix with that of the native tests.
 pub(crate) struct PageBuild {
     process: Child,
     log: PathBuf,

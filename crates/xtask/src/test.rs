@@ -1,11 +1,14 @@
-//! `cargo xtask test`: all checks that a change must pass, in stages. `--only` selects some of them.
-//! The page is built in the background while the native checks run.
+//! `cargo xtask test`: all tests, in stages. `--only` selects some of them.
+//! While the native tests run, the page is built and the browsers are installed.
 
+use std::path::PathBuf;
 use std::process::{Command, ExitCode};
+use std::thread::{self, JoinHandle};
 use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 use clap::{Args, ValueEnum};
+use serde_json::json;
 
 use crate::chromium;
 use crate::command;
@@ -26,14 +29,8 @@ pub(crate) struct Options {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Stage {
-    /// Check the formatting with rustfmt
-    Fmt,
-    /// Run Clippy
-    Clippy,
     /// Run the unit, story, conformance and simulation tests
     Native,
-    /// Build the documentation
-    Doc,
     /// Build the optimised page
     Web,
     /// Test the page in a browser
@@ -42,25 +39,38 @@ enum Stage {
     Hosts,
 }
 
+/// Work that later stages wait for.
+struct Background {
+    page_build: Option<PageBuild>,
+    browsers: Option<JoinHandle<Result<Browsers>>>,
+}
+
+struct Browsers {
+    chromium: PathBuf,
+    firefox: Option<PathBuf>,
+}
+
+impl Background {
+    fn start(project: &Project, stages: &[Stage]) -> Result<Self> {
+        let page_build = stages.contains(&Stage::Web).then(|| PageBuild::start(project)).transpose()?;
+        let project = project.clone();
+        let provide = move || Ok(Browsers { chromium: chromium::provide(&project)?, firefox: firefox::provide(&project) });
+        Ok(Self { page_build, browsers: stages.contains(&Stage::Browser).then(|| thread::spawn(provide)) })
+    }
+}
+
 impl Stage {
-    fn run(self, project: &Project, page_build: &mut Option<PageBuild>) -> Result<()> {
+    fn run(self, project: &Project, background: &mut Background) -> Result<()> {
         match self {
-            Self::Fmt => command::run(command::cargo(project).args(["fmt", "--all", "--check"]))
-                .context("run `cargo fmt --all`, then commit what it changed"),
-            Self::Clippy => {
-                command::run(command::cargo(project).args(["clippy", "--workspace", "--all-targets", "--", "--deny", "warnings"]))
-            }
             Self::Native => native(project),
-            Self::Doc => command::run(
-                command::cargo(project)
-                    .args(["doc", "--workspace", "--no-deps", "--document-private-items"])
-                    .env("RUSTDOCFLAGS", "--deny warnings"),
-            ),
             Self::Web => {
-                page_build.take().map_or(Ok(()), PageBuild::finish)?;
+                background.page_build.take().map_or(Ok(()), PageBuild::finish)?;
                 sizes::check_budget(&test_dist(project))
             }
-            Self::Browser => browser(project),
+            Self::Browser => {
+                let browsers = background.browsers.take().context("this stage is named twice")?;
+                browser(project, browsers.join().expect("installing browsers does not panic")?)
+            }
             Self::Hosts => hosts::run(project),
         }
     }
@@ -86,13 +96,13 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<ExitCode> {
     let start = Instant::now();
     let usual: Vec<Stage> = Stage::value_variants().iter().copied().filter(|stage| *stage != Stage::Hosts).collect();
     let stages = if options.only.is_empty() { &usual } else { &options.only };
-    let mut page_build = if stages.contains(&Stage::Web) { Some(PageBuild::start(project)?) } else { None };
+    let mut background = Background::start(project, stages)?;
     let mut times = Vec::new();
     for (index, stage) in stages.iter().enumerate() {
         let name = stage.name();
         println!("\n── {name} ({} of {})", index + 1, stages.len());
         let stage_start = Instant::now();
-        if let Err(error) = stage.run(project, &mut page_build) {
+        if let Err(error) = stage.run(project, &mut background) {
             eprintln!("error: {error:#}");
             eprintln!("\n✗ {name} failed. To run it alone: cargo xtask test --only {name}");
             return Ok(ExitCode::FAILURE);
@@ -121,27 +131,39 @@ fn native(project: &Project) -> Result<()> {
 }
 
 /// Tests the published page in Chromium, with one smoke test in Firefox.
-fn browser(project: &Project) -> Result<()> {
+fn browser(project: &Project, Browsers { chromium, firefox }: Browsers) -> Result<()> {
     node::install_packages(project)?;
-    let chromium = chromium::provide(project)?;
     let dist = test_dist(project);
     if !dist.join("index.html").exists() {
         bail!("the page is not built: run `cargo xtask test --only web,browser`");
     }
-    let mut specs = files::with_extension(&project.root().join("tests/browser"), "mjs")?;
-    specs.retain(|path| path.to_string_lossy().ends_with(".spec.mjs"));
-    // Node would leave one processor idle.
-    let processors = std::thread::available_parallelism().map_or(1, |count| count.get());
+    let shards = write_shards(project)?;
     let mut tests = Command::new("node");
     tests
         .args(["--test", "--test-reporter=spec"])
-        .arg(format!("--test-concurrency={processors}"))
-        .args(specs)
+        .arg(format!("--test-concurrency={}", shards.len()))
+        .args(shards)
         .current_dir(project.root())
         .env("CHROME", chromium)
         .env("ROLLSCOPE_DIST", dist);
-    if let Some(firefox) = firefox::provide(project) {
+    if let Some(firefox) = firefox {
         tests.env("FIREFOX", firefox);
     }
     command::run(&mut tests)
+}
+
+/// Deals the files with browser tests out to a few modules that import them. Node would start a process, and so a browser, for each file.
+fn write_shards(project: &Project) -> Result<Vec<PathBuf>> {
+    let mut specs = files::with_extension(&project.root().join("tests/browser"), "mjs")?;
+    specs.retain(|path| path.to_string_lossy().ends_with(".spec.mjs"));
+    // Tests spend some of their time waiting, so there is one more shard than there are processors.
+    let count = (thread::available_parallelism().map_or(1, usize::from) + 1).min(specs.len());
+    let folder = project.work("shards");
+    files::recreate_folder(&folder)?;
+    let write = |shard: usize| {
+        let import = |spec: &PathBuf| format!("import {};\n", json!(format!("file://{}", spec.display())));
+        let path = folder.join(format!("{shard}.mjs"));
+        files::write(&path, &specs.iter().skip(shard).step_by(count).map(import).collect::<String>()).map(|()| path)
+    };
+    (0..count).map(write).collect()
 }
