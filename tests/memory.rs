@@ -152,7 +152,7 @@ fn a_manifest_of_one_mebibyte_takes_at_most_64_mebibytes() {
 fn a_rollout_takes_few_allocations_per_pod() {
     const PODS: u32 = 500;
     // Each Pod is created, started, replaced and deleted. Whoever adds a feature may raise these numbers, and says why.
-    for (readiness, budget) in [(Readiness::Together, 160), (Readiness::OneByOne, 750)] {
+    for (readiness, budget) in [(Readiness::Together, 90), (Readiness::OneByOne, 320)] {
         let all = allocation_counter::measure(|| {
             roll_out(PODS, readiness);
         });

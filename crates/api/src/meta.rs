@@ -128,7 +128,7 @@ impl ObjectMeta {
     }
 
     pub fn annotation(&self, key: &str) -> Option<&str> {
-        // Keys share long prefixes, so comparing their lengths first is faster than searching in order.
+        // A linear search is faster: `==` compares lengths first, while `get` compares the long common prefixes.
         self.annotations.iter().find(|(other, _)| *other == key).map(|(_, value)| value.as_str())
     }
 

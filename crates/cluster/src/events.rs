@@ -6,7 +6,7 @@ use crate::apiserver::store::Key;
 use crate::cluster::Cluster;
 use crate::object::{Object, Resource};
 use crate::time::SimTime;
-use ecow::{EcoString, eco_format};
+use ecow::EcoString;
 use fnv::FnvHasher;
 use rollscope_api::event::{Event, InvolvedObject};
 use rollscope_api::meta::ObjectMeta;
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::rc::Rc;
 
-/// The memory of a recorder: the key of each Event that it has recorded, after [`NewEvent::hash`].
+/// The Events that a recorder has recorded, as pairs of hash and key.
 #[derive(Clone, Debug, Default)]
 pub struct EventMemory {
     recorded: BTreeSet<(u64, Key)>,
@@ -32,7 +32,7 @@ pub(crate) struct NewEvent {
 }
 
 impl NewEvent {
-    /// Events with the same reason have the same type, too.
+    /// Does not compare types, because the reason implies the type.
     fn repeats(&self, earlier: &Event) -> bool {
         let (object, other) = (&self.object, &earlier.involved_object);
         (object.uid, &object.name, self.reason, &self.message) == (other.uid, &other.name, earlier.reason, &earlier.message)
@@ -110,6 +110,7 @@ impl EventNames {
         let since_1970 = rollscope_api::time::ZERO.0 as u64 * 1_000_000_000 + now.0;
         let count = self.seen.entry(object.clone()).or_insert(0);
         *count += 1;
-        if *count == 1 { eco_format!("{object}.{since_1970:x}") } else { eco_format!("{object}.{since_1970:x}.{count}") }
+        // Events are kept forever, and `eco_format!` would leave spare capacity.
+        if *count == 1 { format!("{object}.{since_1970:x}") } else { format!("{object}.{since_1970:x}.{count}") }.into()
     }
 }

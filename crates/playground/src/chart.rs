@@ -206,6 +206,7 @@ pub fn time_axis(branch: &Branch, chart: &Chart, shown: &ShownTime) -> TimeAxis 
         last = shown.played_until.next_multiple_of(LEAP);
         changes.push(last - LEAP);
     }
+    // This only shortens the sort. Duplicates that remain do no harm.
     changes.dedup();
     changes.sort();
     TimeAxis::new(start, last, &changes, &shown.unfolded)

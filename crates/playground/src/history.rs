@@ -12,9 +12,9 @@ use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
 use std::rc::Rc;
 
-/// The least work between two keyframes.
+/// The minimum number of steps and writes between two keyframes.
 const MIN_KEYFRAME_DISTANCE: u64 = 256;
-const MAX_KEYFRAMES: usize = 64;
+const MAX_KEYFRAMES: usize = 32;
 
 #[derive(Clone, Debug)]
 pub(crate) struct History {

@@ -38,7 +38,7 @@ const CHECKSUM_LENGTH: usize = 4;
 /// The largest scenario that a link can hold, in bytes. Larger files are refused as well.
 const MAX_TEXT: usize = 1 << 20;
 const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// Texts that are common in scenario files. A line break in this file is not part of them. Never change it: links need it to be read.
+/// The compression dictionary: texts that are common in scenario files. Line breaks are ignored. Changing it breaks existing links.
 const DICTIONARY: &str = include_str!("link/dictionary-s1.txt");
 
 /// The experiment of a link.

@@ -81,7 +81,7 @@ impl Series {
         &self.samples
     }
 
-    /// Takes note of the latest changes. This is optional, and saves `record` from counting all Pods.
+    /// Updates the counts with the latest changes. Without this call, `record` counts all Pods again.
     pub(crate) fn follow(&mut self, cluster: &Cluster, changes: &[Change]) {
         self.counter.follow(cluster, changes);
     }

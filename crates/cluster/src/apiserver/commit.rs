@@ -64,7 +64,7 @@ impl Cluster {
     /// Creates an object that needs neither defaults nor validation. Returns its key.
     pub(crate) fn create_object(&mut self, resource: Resource, new: Object) -> Key {
         let key = new.metadata().key();
-        self.commit(resource, key, Some(new)).key
+        self.commit(resource, key, Some(new)).key().clone()
     }
 
     /// Replaces an object, unless nothing changes. Returns it as it is stored.

@@ -22,9 +22,15 @@ pub use rollscope_api::meta::object_key as key;
 #[derive(Clone, Debug)]
 pub struct Change {
     pub resource: Resource,
-    pub key: Key,
     pub old: Option<Object>,
     pub new: Option<Object>,
+}
+
+impl Change {
+    pub fn key(&self) -> &Key {
+        let object = self.old.as_ref().or(self.new.as_ref()).expect("only objects that exist are deleted");
+        &object.metadata().stored_key
+    }
 }
 
 /// A clone shares all objects.
@@ -113,19 +119,19 @@ impl Store {
                 object.metadata_mut().resource_version = self.resource_version;
                 object
             });
-            return Change { resource, key, old: gone, new: None };
+            return Change { resource, old: gone, new: None };
         };
         new.metadata_mut().resource_version = self.resource_version;
-        let old = match table.entry(key.clone()) {
+        let old = match table.entry(key) {
             Entry::Occupied(mut entry) => Some(entry.insert(new.clone())),
             Entry::Vacant(entry) => {
                 self.created += 1;
                 let metadata = new.metadata_mut();
-                (metadata.uid, metadata.stored_key) = (Uid(self.created), key.clone());
+                (metadata.uid, metadata.stored_key) = (Uid(self.created), entry.key().clone());
                 entry.insert(new.clone());
                 None
             }
         };
-        Change { resource, key, old, new: Some(new) }
+        Change { resource, old, new: Some(new) }
     }
 }

@@ -30,10 +30,10 @@ impl Caches {
     /// Applies a change that is delivered.
     pub fn apply(&mut self, change: &Change) {
         match (&change.new, &change.old) {
-            (Some(Object::Deployment(object)), _) => drop(self.deployments.insert(change.key.clone(), object.clone())),
+            (Some(Object::Deployment(object)), _) => drop(self.deployments.insert(change.key().clone(), object.clone())),
             (Some(Object::ReplicaSet(object)), _) => {
                 self.replica_sets_seen = object.metadata.resource_version;
-                self.replica_sets.insert(change.key.clone(), object.clone());
+                self.replica_sets.insert(change.key().clone(), object.clone());
             }
             (Some(Object::Pod(object)), _) => {
                 self.pods_seen = object.metadata.resource_version;
@@ -42,8 +42,8 @@ impl Caches {
                     _ => self.pods.insert(object),
                 }
             }
-            (None, Some(Object::Deployment(_))) => drop(self.deployments.remove(&change.key)),
-            (None, Some(Object::ReplicaSet(_))) => drop(self.replica_sets.remove(&change.key)),
+            (None, Some(Object::Deployment(_))) => drop(self.deployments.remove(change.key())),
+            (None, Some(Object::ReplicaSet(_))) => drop(self.replica_sets.remove(change.key())),
             (None, Some(Object::Pod(old))) => self.pods.remove(old),
             _ => {}
         }

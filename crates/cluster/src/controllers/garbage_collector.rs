@@ -48,7 +48,7 @@ impl GarbageCollector {
                 let (old, new) = (old.metadata(), new.metadata());
                 let begins = new.deletion_timestamp.is_some() && old.deletion_timestamp.is_none();
                 if begins && new.finalizers.iter().any(|finalizer| finalizer == ORPHAN || finalizer == FOREGROUND_DELETION) {
-                    self.add(Work::ProcessFinalizers(change.resource, change.key.clone()));
+                    self.add(Work::ProcessFinalizers(change.resource, change.key().clone()));
                 }
                 let blocks = |owner: &OwnerReference| owner.block_owner_deletion == Some(true);
                 let still_blocks =

@@ -95,7 +95,7 @@ impl Cluster {
         let mut changes = Vec::new();
         for &resource in info.watches {
             for object in self.store.list(resource) {
-                changes.push(Change { resource, key: object.metadata().key(), old: None, new: Some(object.clone()) });
+                changes.push(Change { resource, old: None, new: Some(object.clone()) });
             }
         }
         let version = self.store.resource_version();

@@ -64,10 +64,10 @@ impl TaintEviction {
                     _ => false,
                 };
                 if !same && self.tainted_nodes.contains_key(&*new.node_name) {
-                    self.updates.push(Update::Pod(change.key.clone()));
+                    self.updates.push(Update::Pod(change.key().clone()));
                 }
             }
-            (Some(Object::Pod(_)), None) if self.workers.contains_key(&change.key) => self.updates.push(Update::Pod(change.key.clone())),
+            (Some(Object::Pod(_)), None) if self.workers.contains_key(change.key()) => self.updates.push(Update::Pod(change.key().clone())),
             _ => {}
         }
     }

@@ -38,7 +38,6 @@ impl Cluster {
         } else {
             pod.node_name.clone()
         };
-        self.pod_state(uid).node = node.clone();
         if !self.nodes.is_down(&node) {
             self.accept(uid);
         }
@@ -57,7 +56,7 @@ impl NodeModel {
     /// Adds, replaces or removes a node in the scheduler's list.
     pub(super) fn update_node(&mut self, change: &Change) {
         self.nodes_changed = true;
-        let index = self.in_turn.partition_point(|node| by_number(&node.metadata.name, &change.key).is_lt());
+        let index = self.in_turn.partition_point(|node| by_number(&node.metadata.name, change.key()).is_lt());
         if change.old.is_some() {
             self.in_turn.remove(index);
         }

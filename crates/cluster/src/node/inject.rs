@@ -94,7 +94,7 @@ impl Cluster {
             let state = &self.nodes.pods[uid];
             let pod = &state.pod;
             pod.metadata.namespace == namespace
-                && !(only_on_nodes_up && self.nodes.is_down(&state.node))
+                && !(only_on_nodes_up && self.nodes.is_down(&pod.node_name))
                 && pod.metadata.deletion_timestamp.is_none()
                 && pod.status.phase == PodPhase::Running
                 && all_run(pod)

@@ -142,7 +142,7 @@ impl Cluster {
         if down {
             return;
         }
-        let mut pods: Vec<Uid> = self.nodes.pods.iter().filter(|(_, pod)| &*pod.node == name).map(|(&uid, _)| uid).collect();
+        let mut pods: Vec<Uid> = self.nodes.pods.iter().filter(|(_, state)| state.pod.node_name == name).map(|(&uid, _)| uid).collect();
         pods.sort_by_key(|uid| self.nodes.pods[uid].number);
         for &uid in &pods {
             if let Some(wait) = self.pod_state(uid).remaining_termination.take() {

@@ -73,8 +73,6 @@ struct PodState {
     number_within_image: u64,
     /// Incremented to void the events that are scheduled.
     epoch: u64,
-    /// Empty until the Pod is bound.
-    node: EcoString,
     accepted: bool,
     restarts: i32,
     back_off: Duration,
@@ -160,7 +158,7 @@ impl NodeModel {
     fn is_held(&self, event: &NodeEvent) -> bool {
         match &event.subject {
             Subject::Kubelet(_) => false,
-            Subject::Pod(uid) => self.pods.get(uid).is_some_and(|pod| self.is_down(&pod.node)),
+            Subject::Pod(uid) => self.pods.get(uid).is_some_and(|state| self.is_down(&state.pod.node_name)),
         }
     }
 
@@ -200,7 +198,6 @@ impl NodeModel {
             number_within_image: *seen,
             image_name,
             epoch: 0,
-            node: "".into(),
             accepted: false,
             restarts: 0,
             back_off: Duration::ZERO,
@@ -222,7 +219,7 @@ impl NodeModel {
         let wait = grace.map_or(state.image.terminate, |seconds| state.image.terminate.min(Duration::from_secs(seconds)));
         state.terminating = true;
         state.epoch += 1;
-        if self.kubelets.get(&*state.node).is_some_and(|kubelet| kubelet.down) {
+        if self.kubelets.get(&*pod.node_name).is_some_and(|kubelet| kubelet.down) {
             state.remaining_termination = Some(wait);
             return;
         }

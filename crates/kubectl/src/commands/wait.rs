@@ -167,7 +167,7 @@ impl ConditionWait {
         }
         let Some((resource, namespace, name, condition)) = self.queue.front().cloned() else { return self.start_next(context) };
         let watched = key(&namespace, &name);
-        for change in changes.iter().filter(|change| change.resource == resource && change.key == watched) {
+        for change in changes.iter().filter(|change| change.resource == resource && *change.key() == watched) {
             match (&change.new, &condition) {
                 (None, Condition::Delete) => self.met = self.met.or(change.old.as_ref().map(|object| Ok(object.to_value()))),
                 (None, _) => {}

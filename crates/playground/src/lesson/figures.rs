@@ -22,7 +22,7 @@ impl Start {
     }
 }
 
-/// The values of all measures.
+/// The value of each measure for one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Figures {
     pub most_pods: u32,

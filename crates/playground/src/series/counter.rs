@@ -22,7 +22,7 @@ use std::rc::Rc;
 pub(super) struct PodCounter {
     /// The resource version for which the counts are valid. If the cluster has another one, all Pods are counted again.
     version: u64,
-    /// Has no zeros.
+    /// The number of Pods in each class that is not empty.
     pods: BTreeMap<Class, u32>,
 }
 

@@ -205,7 +205,7 @@ fn turn(branch: &Branch, pod: &Pod, language: Language) -> Option<Turn> {
     let owner = pod.metadata.controller_of().filter(|_| pod.is_active())?;
     let rs = branch.cluster().store().replica_set(&format!("{}/{}", pod.metadata.namespace, owner.name))?;
     let order = deletion_order(branch.cluster(), rs);
-    let index = order.iter().position(|victim| victim.pod == pod.metadata.name)?;
+    let index = order.iter().position(|victim| victim.key == pod.metadata.key())?;
     let name = |index: usize| order[index].pod.to_string();
     let reason = |rule| explain::deletion_reason(rule, language);
     Some(Turn {

@@ -18,7 +18,7 @@ pub(crate) fn on_change(cluster: &mut Cluster, change: &Change) {
     let (state, store) = (&mut cluster.controllers[Controller::Deployment as usize], &cluster.store);
     match (&change.old, &change.new) {
         // Models `addDeployment`, `updateDeployment` and `deleteDeployment`. The sync of a deleted Deployment does nothing.
-        (_, Some(Object::Deployment(_))) | (Some(Object::Deployment(_)), None) => state.queue.add(&change.key),
+        (_, Some(Object::Deployment(_))) | (Some(Object::Deployment(_)), None) => state.queue.add(change.key()),
         (None, Some(Object::ReplicaSet(rs))) => add_replica_set(state, rs),
         (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => update_replica_set(state, old, new),
         (Some(Object::ReplicaSet(rs)), None) => delete_replica_set(state, rs),

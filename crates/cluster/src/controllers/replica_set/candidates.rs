@@ -29,7 +29,7 @@ struct BucketKey {
 struct Bucket {
     /// In order of UID, and without ranks. Never empty.
     pods: VecDeque<Candidate>,
-    /// Covers Pods that have left, too. A spread that is too wide only costs time.
+    /// Never shrinks when Pods are removed. Wider bounds are slower, but still correct.
     spread: Spread,
 }
 
@@ -71,8 +71,9 @@ impl CandidateIndex {
         let group = GroupKey::of(pod);
         let key = BucketKey { node: self.node_numbers[&pod.node_name], standing: Candidate::new(pod).standing() };
         let buckets = self.groups.get_mut(&group).expect("every active Pod is in its group");
-        let bucket = buckets.get_mut(&key).expect("every active Pod is in its bucket");
-        bucket.pods.remove(bucket.pods.partition_point(|other| other.uid < pod.metadata.uid));
+        let bucket = buckets.get_mut(&key).expect("every active Pod has a bucket");
+        let index = bucket.pods.binary_search_by_key(&pod.metadata.uid, |other| other.uid).expect("every active Pod is in its bucket");
+        bucket.pods.remove(index);
         if bucket.pods.is_empty() {
             buckets.remove(&key);
         }
@@ -97,36 +98,41 @@ impl Ranks<'_> {
     /// Returns the `count` Pods of these groups that are deleted first, in order. Returns `None` if their order may have cycles,
     /// because it then depends on all other Pods, too.
     pub(super) fn first(&self, of_group: impl Fn(&GroupKey) -> bool, count: usize, now: SimTime) -> Option<Vec<Candidate>> {
-        let buckets = || self.index.buckets(&of_group).map(|(key, bucket)| ((key.standing, Reverse(self.by_node[key.node])), bucket));
-        let mut first: Vec<(Place, &Candidate)> = Vec::with_capacity(count + 1);
-        for (tier, bucket) in buckets() {
+        let mut searched = Vec::new();
+        let mut first: Vec<(SortKey, &Candidate)> = Vec::with_capacity(count + 1);
+        for (&BucketKey { node, standing }, bucket) in self.index.buckets(of_group) {
+            let tier = (standing, Reverse(self.by_node[node]));
+            if first.get(count - 1).is_some_and(|(last, _)| tier > last.tier) {
+                continue;
+            }
+            searched.push((tier, bucket));
             let least_seniority = bucket.spread.least_seniority(now);
             for pod in &bucket.pods {
-                let is_among_first = |place: Place| first.get(count - 1).is_none_or(|(last, _)| place < *last);
-                if !is_among_first(Place { tier, seniority: least_seniority, uid: pod.uid }) {
+                let is_among_first = |key: SortKey| first.get(count - 1).is_none_or(|(last, _)| key < *last);
+                if !is_among_first(SortKey { tier, seniority: least_seniority, uid: pod.uid }) {
                     // The rest of the bucket has higher UIDs.
                     break;
                 }
-                let place = Place { tier, seniority: Seniority::of(pod, now), uid: pod.uid };
-                if is_among_first(place) {
-                    first.insert(first.partition_point(|(other, _)| *other < place), (place, pod));
+                let key = SortKey { tier, seniority: Seniority::of(pod, now), uid: pod.uid };
+                if is_among_first(key) {
+                    first.insert(first.partition_point(|(other, _)| *other < key), (key, pod));
                     first.truncate(count);
                 }
             }
         }
         for same_tier in first.chunk_by(|(a, _), (b, _)| a.tier == b.tier) {
-            let spreads = buckets().filter(|(tier, _)| *tier == same_tier[0].0.tier).map(|(_, bucket)| bucket.spread);
+            let spreads = searched.iter().filter(|(tier, _)| *tier == same_tier[0].0.tier).map(|(_, bucket)| bucket.spread);
             if spreads.reduce(Spread::union).is_some_and(|spread| spread.may_have_cycles(now)) {
                 return None;
             }
         }
-        Some(first.into_iter().map(|(Place { tier: (_, Reverse(rank)), .. }, pod)| Candidate { rank, ..*pod }).collect())
+        Some(first.into_iter().map(|(SortKey { tier: (_, Reverse(rank)), .. }, pod)| Candidate { rank, ..*pod }).collect())
     }
 }
 
-/// Sorts Pods as `ranking::less` does, unless that may have cycles.
+/// Agrees with `ranking::less`, unless [`Spread::may_have_cycles`] is true.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
-struct Place {
+struct SortKey {
     /// The standing and the rank.
     tier: (Standing, Reverse<i32>),
     seniority: Seniority,

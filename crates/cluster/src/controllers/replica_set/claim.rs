@@ -11,7 +11,6 @@ use crate::controllers::SyncError;
 use crate::controllers::caches::{GroupKey, PodGroup, PodIndex};
 use crate::object::Resource;
 use crate::trace::Rule;
-use ecow::EcoString;
 use rollscope_api::meta::{Labels, OwnerReference, Uid};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -50,10 +49,10 @@ impl ClaimedPods {
     }
 
     /// Expects the UID of one of the active Pods.
-    pub(super) fn name_of(&self, uid: Uid, cached: &PodIndex, rs: &ReplicaSet) -> EcoString {
+    pub(super) fn get<'a>(&'a self, uid: Uid, cached: &'a PodIndex, rs: &ReplicaSet) -> &'a Pod {
         let own = cached.groups_of(rs.metadata.uid).find_map(|(_, group)| group.pods.get(&uid));
         let pod = own.or_else(|| self.adopted.iter().find(|pod| pod.metadata.uid == uid));
-        pod.expect("an active Pod is either cached or adopted").metadata.name.clone()
+        pod.expect("an active Pod is either cached or adopted")
     }
 
     fn count_group(&mut self, rs: &ReplicaSet, key: &GroupKey, group: &PodGroup) {

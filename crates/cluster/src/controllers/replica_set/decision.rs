@@ -1,5 +1,6 @@
 //! The decisions of the ReplicaSet controller, with all numbers that they depend on.
 
+use crate::apiserver::store::Key;
 use ecow::EcoString;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -60,6 +61,7 @@ pub enum ReplicaSetDecision {
 /// A Pod chosen for deletion.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Victim {
+    pub key: Key,
     pub pod: EcoString,
     /// The rule that ranks the Pod before the next one, which may stay. `None` if all Pods are deleted.
     pub because: Option<RankingRule>,

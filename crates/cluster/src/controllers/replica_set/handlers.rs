@@ -21,16 +21,16 @@ pub(crate) fn on_change(cluster: &mut Cluster, change: &Change) {
     match (&change.old, &change.new) {
         (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => {
             if old.metadata.uid != new.metadata.uid {
-                state.written.clear(&change.key, Some(old.metadata.uid));
-                state.expectations.delete(&change.key);
+                state.written.clear(change.key(), Some(old.metadata.uid));
+                state.expectations.delete(change.key());
             }
-            state.queue.add(&change.key);
+            state.queue.add(change.key());
         }
-        (_, Some(Object::ReplicaSet(_))) => state.queue.add(&change.key),
+        (_, Some(Object::ReplicaSet(_))) => state.queue.add(change.key()),
         (old, None) if change.resource == Resource::ReplicaSets => {
-            state.written.clear(&change.key, old.as_ref().map(|object| object.metadata().uid));
-            state.expectations.delete(&change.key);
-            state.queue.add(&change.key);
+            state.written.clear(change.key(), old.as_ref().map(|object| object.metadata().uid));
+            state.expectations.delete(change.key());
+            state.queue.add(change.key());
         }
         (None, Some(Object::Pod(pod))) => add_pod(state, pod),
         (Some(Object::Pod(old)), Some(Object::Pod(new))) => update_pod(state, old, new, now),
@@ -103,6 +103,7 @@ fn resolve_controller_ref(state: &ControllerState, namespace: &str, owner: &Owne
     if owner.kind != "ReplicaSet" {
         return None;
     }
+    // There are few ReplicaSets, so comparing their UIDs is faster than building a key.
     state.caches.replica_sets.values().find(|rs| owner.refers_to(namespace, &rs.metadata)).cloned()
 }
 

@@ -10,7 +10,7 @@ use crate::controllers::{Controller, SyncError};
 use crate::object::Resource;
 use crate::trace::Rule;
 use ecow::{EcoString, eco_format, eco_vec};
-use rollscope_api::meta::{ObjectMeta, object_key};
+use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::is_dns1123_subdomain;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -78,7 +78,7 @@ fn create_pod(cluster: &mut Cluster, rs: &ReplicaSet, pod: &Pod) -> Result<(), S
                 rs.metadata.uid,
                 pod.metadata.resource_version,
             );
-            cluster.record_event(by, about, ("Normal", "SuccessfulCreate"), eco_format!("Created pod: {}", pod.metadata.name));
+            cluster.record_event(by, about, ("Normal", "SuccessfulCreate"), ["Created pod: ", &pod.metadata.name].concat().into());
             Ok(())
         }
         Err(SyncError::Crashed) => Err(SyncError::Crashed),
@@ -115,7 +115,7 @@ fn delete_surplus_pods(cluster: &mut Cluster, rs: &ReplicaSet, pods: &ClaimedPod
     let key = rs.metadata.key();
     let now = cluster.now();
     let victims = get_pods_to_delete(cluster, rs, pods, diff as usize);
-    let mut keys: Vec<Key> = victims.iter().map(|victim| object_key(&rs.metadata.namespace, &victim.pod)).collect();
+    let mut keys: Vec<Key> = victims.iter().map(|victim| victim.key.clone()).collect();
     cluster.controller_mut(Controller::ReplicaSet).expectations.expect_deletions(&key, keys.iter().cloned(), now);
     let (desired, active) = (rs.spec.replicas, pods.active);
     let decision = ReplicaSetDecision::PodsDeleted { desired, active, diff, burst: BURST_REPLICAS, victims };
@@ -136,7 +136,7 @@ fn delete_pod(cluster: &mut Cluster, rs: &ReplicaSet, pod: &str) -> Result<(), S
     let about = (Resource::ReplicaSets, &rs.metadata);
     let Err(error) = cluster.delete_pod(by, pod) else {
         let name = pod.rsplit('/').next().unwrap_or(pod);
-        cluster.record_event(by, about, ("Normal", "SuccessfulDelete"), eco_format!("Deleted pod: {name}"));
+        cluster.record_event(by, about, ("Normal", "SuccessfulDelete"), ["Deleted pod: ", name].concat().into());
         return Ok(());
     };
     // This deletion will not be delivered.

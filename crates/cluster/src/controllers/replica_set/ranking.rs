@@ -30,7 +30,13 @@ pub struct Candidate {
 }
 
 /// The properties that [`less`] compares before the rank, in the same order.
-pub(super) type Standing = (bool, u8, bool, i32);
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Standing {
+    assigned: bool,
+    phase: u8,
+    ready: bool,
+    deletion_cost: i32,
+}
 
 impl Candidate {
     /// Leaves the rank at 0. Adds the UID to the creation time, so that Pods created in the same second are ordered.
@@ -52,7 +58,7 @@ impl Candidate {
     }
 
     pub(super) fn standing(&self) -> Standing {
-        (self.assigned, self.phase, self.ready, self.deletion_cost)
+        Standing { assigned: self.assigned, phase: self.phase, ready: self.ready, deletion_cost: self.deletion_cost }
     }
 }
 

@@ -20,15 +20,15 @@ pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &Clai
     let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
     let cached = &state.caches.pods;
     if diff >= pods.active as usize {
-        return pods.active_pods(cached, rs).iter().map(|pod| Victim { pod: pod.metadata.name.clone(), because: None }).collect();
+        return pods.active_pods(cached, rs).iter().map(|pod| victim(pod, None)).collect();
     }
     let ranks = rank_by_related_pods(state, rs);
-    // The first Pod that stays is needed, too, to say why the one before it is deleted.
+    // Include the first Pod that stays: the last victim's reason is a comparison with it.
     let count = diff + 1;
     // The index may not show yet that Pods were adopted.
     let indexed = if pods.has_adopted() { None } else { ranks.first(|group| owns(rs, group), count, now) };
     let sorted = indexed.unwrap_or_else(|| sort_active_pods(&pods.active_pods(cached, rs), &ranks, count, now));
-    with_rules(&sorted, now).take(diff).map(|(uid, because)| Victim { pod: pods.name_of(uid, cached, rs), because }).collect()
+    with_rules(&sorted, now).take(diff).map(|(uid, because)| victim(pods.get(uid, cached, rs), because)).collect()
 }
 
 /// Returns all of a ReplicaSet's active Pods in the order in which scaling down would delete them now.
@@ -36,7 +36,11 @@ pub fn deletion_order(cluster: &Cluster, rs: &ReplicaSet) -> Vec<Victim> {
     let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
     let (pods, cached) = (ClaimedPods::default(), &state.caches.pods);
     let sorted = sort_active_pods(&pods.active_pods(cached, rs), &rank_by_related_pods(state, rs), usize::MAX, now);
-    with_rules(&sorted, now).map(|(uid, because)| Victim { pod: pods.name_of(uid, cached, rs), because }).collect()
+    with_rules(&sorted, now).map(|(uid, because)| victim(pods.get(uid, cached, rs), because)).collect()
+}
+
+fn victim(pod: &Pod, because: Option<RankingRule>) -> Victim {
+    Victim { key: pod.metadata.key(), pod: pod.metadata.name.clone(), because }
 }
 
 /// Only the first `count` candidates are in order.

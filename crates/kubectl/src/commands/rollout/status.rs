@@ -73,7 +73,7 @@ impl StatusWait {
             return self.check_next(context);
         }
         let watched = key(&namespace, &name);
-        for change in changes.iter().filter(|change| change.resource == resource && change.key == watched) {
+        for change in changes.iter().filter(|change| change.resource == resource && *change.key() == watched) {
             let status = match &change.new {
                 Some(object) => self.status(resource, &object.to_value()),
                 None => Err(CommandError::new("object has been deleted")),
