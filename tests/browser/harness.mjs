@@ -86,7 +86,8 @@ export async function newContext(t, site, { keepsOffline = false } = {}) {
  * Returns a tab with an empty storage. It closes with the test.
  *
  * A new context would start a process and compile the Wasm modules again, which takes longer than most tests. So tests take turns in one
- * context, in which an idle tab keeps the process and the compiled modules alive.
+ * context, in which an idle tab keeps the process and the compiled modules alive. Tests that grant permissions, go offline or
+ * count downloads need `newContext` instead.
  */
 export async function newPage(t, site) {
   site.idleTab ??= await openIdleTab(site);

@@ -2,7 +2,7 @@
 // nothing happens. Prints a JSON object for each measurement. `cargo xtask bench` runs it.
 import assert from "node:assert/strict";
 
-import { openPage, setUp, stuckExperiment } from "./harness.mjs";
+import { newContext, openPage, setUp, stuckExperiment } from "./harness.mjs";
 
 /** How long the page is observed after each part, in milliseconds. */
 const REST_MS = 1_500;
@@ -21,6 +21,12 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: nginx, image: "nginx:1.7.9"}]}
 `;
+
+/** Opens the page in a new process, which has compiled nothing yet. */
+async function openAlone(options) {
+  const noTest = { after: () => {} };
+  return openPage(noTest, site, { width: 1440, height: 900, context: await newContext(noTest, site), ...options });
+}
 
 /** Returns the durations of the main thread's tasks while `doing` runs, in milliseconds. */
 async function tasksOf(page, doing) {
@@ -79,7 +85,7 @@ async function usage(devtools) {
 
 /** Plays a rollout that has been stuck for more than ten minutes, and prints the share of a core that it uses. */
 async function playStuck() {
-  const page = await openPage({ after: () => {} }, site, { width: 1440, height: 900, saved: stuckExperiment(640), panels: ["why"] });
+  const page = await openAlone({ saved: stuckExperiment(640), panels: ["why"] });
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const devtools = await site.browser.newBrowserCDPSession();
   await page.getByRole("button", { name: "Play" }).click();
@@ -91,7 +97,7 @@ async function playStuck() {
 
 /** Rolls out a large Deployment and moves through its history. */
 async function playMany() {
-  const page = await openPage({ after: () => {} }, site, { width: 1440, height: 900 });
+  const page = await openAlone();
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.locator("select.speed").first().selectOption("7");
   const devtools = await page.context().newCDPSession(page);
@@ -118,7 +124,8 @@ async function playMany() {
   await part(page, "drag", () => drag(page));
   await part(page, "forward", key("ArrowRight"));
   await part(page, "next event", () => page.locator('.transport [aria-label="Next event"]').click());
-  await page.close();
+  // The next page then has the only process.
+  await page.context().close();
 }
 
 for (const start of begin) await start();

@@ -3,14 +3,14 @@
 // page puts a pale layer over the future. Horizontal positions are places on the time axis, in per cent.
 import uPlot from "uplot";
 
+import { END, area, findRoom, levels, roundStep, rowAt, stack, steps, widestPart } from "./chart/geometry.js";
+
 /** Room for the hatching above the maximum. */
 const TOP_PX = 8;
 /** The smallest distance between labels of the vertical axis. */
 const LABEL_PX = 13;
 const TINT = 0.34;
 const HUES = 5;
-/** The place at which the time axis ends. */
-const END = 100;
 
 /** Reads colours and font from the style sheet. The colours are registered properties, so they are resolved. */
 function readStyle(element) {
@@ -52,158 +52,6 @@ function tile(kind, colour, ratio, ground) {
   return pen.createPattern(canvas, "repeat");
 }
 
-/** The last row that begins at `place` or earlier. */
-function rowAt(places, place) {
-  let from = 0;
-  let to = places.length;
-  while (from < to) {
-    const middle = (from + to) >> 1;
-    if (places[middle] <= place) from = middle + 1;
-    else to = middle;
-  }
-  return from - 1;
-}
-
-/** The place at which a row ends. */
-const endOf = (data, row) => (row + 1 < data.places.length ? Math.min(data.places[row + 1], END) : END);
-
-/** The stretches in which a column keeps its value, in pixels. */
-function levels(u, data, column) {
-  const x = (place) => u.valToPos(place, "x", true);
-  const found = [];
-  let last = null;
-  for (let row = 0; row < data.places.length && data.places[row] < END; row += 1) {
-    if (last?.value === column[row]) continue;
-    if (last) last.to = x(data.places[row]);
-    last = { from: x(data.places[row]), to: x(END), value: column[row] };
-    found.push(last);
-  }
-  return found;
-}
-
-/** Converts a column to a path with at most one step per pixel. The lowest and the highest value of each pixel are kept. */
-function steps(u, data, column) {
-  const path = new Path2D();
-  let last = null;
-  let pending = null;
-  const flush = () => {
-    if (!pending) return;
-    const { x, low, high, value } = pending;
-    const y = (figure) => u.valToPos(figure, "y", true);
-    if (last === null) path.moveTo(x, y(value));
-    else path.lineTo(x, y(last));
-    for (const figure of [low, high]) if (figure !== value && figure !== last) path.lineTo(x, y(figure));
-    path.lineTo(x, y(value));
-    last = value;
-    pending = null;
-  };
-  for (let row = 0; row < data.places.length && data.places[row] <= END; row += 1) {
-    const value = column[row];
-    if (value < 0) {
-      flush();
-      if (last !== null) path.lineTo(u.valToPos(data.places[row], "x", true), u.valToPos(last, "y", true));
-      last = null;
-      continue;
-    }
-    const x = Math.round(u.valToPos(data.places[row], "x", true));
-    if (pending && pending.x !== x) flush();
-    pending = pending ? { x, low: Math.min(pending.low, value), high: Math.max(pending.high, value), value } : { x, low: value, high: value, value };
-  }
-  flush();
-  if (last !== null) path.lineTo(u.valToPos(END, "x", true), u.valToPos(last, "y", true));
-  return path;
-}
-
-/** Draws the area between two stacked columns, and its upper edge. */
-function area(u, data, low, top) {
-  const [fill, edge] = [new Path2D(), new Path2D()];
-  const x = (place) => u.valToPos(place, "x", true);
-  const y = (figure) => u.valToPos(figure, "y", true);
-  let row = 0;
-  while (row < top.length && data.places[row] < END) {
-    if (top[row] === low[row]) {
-      row += 1;
-      continue;
-    }
-    const back = [];
-    let first = true;
-    let column = -1;
-    for (; row < top.length && data.places[row] < END && top[row] !== low[row]; row += 1) {
-      const [from, to] = [x(data.places[row]), x(endOf(data, row))];
-      // Of several rows in one pixel, only the last one is drawn.
-      if (Math.round(to) === column && row + 1 < top.length) continue;
-      column = Math.round(to);
-      for (const path of [fill, edge]) {
-        if (first) path.moveTo(from, y(path === fill ? low[row] : top[row]));
-        path.lineTo(from, y(top[row]));
-        path.lineTo(to, y(top[row]));
-      }
-      first = false;
-      back.push([from, to, y(low[row])]);
-    }
-    for (const [from, to, floor] of back.reverse()) fill.lineTo(to, floor), fill.lineTo(from, floor);
-    fill.closePath();
-  }
-  return { fill, edge };
-}
-
-/** Stacks the bands, with the newest ReplicaSet at the bottom. */
-function stack(data) {
-  let low = new Int32Array(data.places.length);
-  return data.bands.map((band) => {
-    const top = low.map((figure, row) => figure + band.pods[row]);
-    const layer = { ...band, low, top };
-    low = top;
-    return layer;
-  });
-}
-
-/** The distance between labels of an axis with `height` pixels. */
-function roundStep(most, height) {
-  const least = (most * 26) / Math.max(height, 1);
-  const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)));
-  return [1, 2, 5, 10].map((factor) => factor * power).find((step) => step >= least) ?? 10 * power;
-}
-
-/** Returns the longest part of a stretch, in pixels, that is not in folded time. */
-function widestPart(u, data, stretch) {
-  let { from } = stretch;
-  let best = { ...stretch, to: from };
-  const take = (to) => {
-    if (to - from > best.to - best.from) best = { ...stretch, from, to };
-  };
-  for (const fold of data.folds) {
-    const [start, end] = fold.map((place) => u.valToPos(place, "x", true));
-    if (end <= from || start >= stretch.to) continue;
-    take(start);
-    from = end;
-  }
-  take(stretch.to);
-  return best;
-}
-
-/** Finds room for a word in a band: the middle of the longest stretch that is high enough. */
-function findRoom(u, data, layer, width, height) {
-  let best = null;
-  let run = null;
-  const x = (place) => u.valToPos(place, "x", true);
-  const thick = (row) => u.valToPos(layer.low[row], "y", true) - u.valToPos(layer.top[row], "y", true);
-  for (let row = 0; row < data.places.length && data.places[row] < END; row += 1) {
-    if (thick(row) < height) {
-      run = null;
-      continue;
-    }
-    run ??= { from: x(data.places[row]), row };
-    const { from, to } = widestPart(u, data, { from: run.from, to: x(endOf(data, row)) });
-    if (to - from > width && to - from > (best?.length ?? 0)) best = { length: to - from, from };
-  }
-  if (!best) return null;
-  const centre = best.from + best.length / 2;
-  const row = rowAt(data.places, u.posToVal(centre, "x", true));
-  const y = (u.valToPos(layer.low[row], "y", true) + u.valToPos(layer.top[row], "y", true)) / 2;
-  return { x: centre, y, row };
-}
-
 class Chart {
   constructor(parent, words) {
     Object.assign(this, { parent, words, now: 0, data: null, plot: null, edges: [] });
@@ -219,6 +67,7 @@ class Chart {
   }
 
   destroy() {
+    clearTimeout(this.timer);
     this.resizes.disconnect();
     this.themes.disconnect();
     for (const query of this.queries) query.removeEventListener("change", this.restyle);
@@ -228,7 +77,13 @@ class Chart {
     this.ink?.remove();
   }
 
+  /** Draws in a task of its own, because the caller has just drawn the rest of the page. */
   setData(data) {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.draw(data));
+  }
+
+  draw(data) {
     const same = this.data && this.data.bands.length === data.bands.length && this.data.bands.every((band, index) => band.hue === data.bands[index].hue);
     this.data = data;
     this.layers = stack(data);

@@ -119,7 +119,7 @@ impl Engine {
     /// Lets virtual time pass while `go_on` returns true, and stops at the last change.
     pub(crate) fn play_to_the_end(&mut self, go_on: &mut dyn FnMut() -> bool) {
         let branch = self.change().branch_mut();
-        // The future comes first, or time would run on after the last change.
+        // Look ahead first: `is_at_rest` is false until the future is known.
         while branch.look_ahead(go_on) && go_on() && !branch.is_at_rest() {
             let Some(due) = branch.next_due() else { break };
             branch.advance(due, go_on);

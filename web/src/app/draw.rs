@@ -54,7 +54,7 @@ impl App {
             <>
                 <a class="sr skip" href="#stage" onclick={skip}>{ t("Skip to the stage") }</a>
                 <p class="sr" role="status" aria-live="polite">{ &self.messages.live_text }</p>
-                <div class="app" key={tag}>
+                <div class={self.layout_classes(&shown, visit)} key={tag}>
                     <TopBar name={self.experiments.view().name} status={line.filter(|_| lesson.is_none_or(|lesson| lesson.has_goal()))} settings={settings.clone()}
                         lesson={lesson.map(|lesson| lesson.title.clone())} panels={(!layout.is_phone && has_names).then(|| shown.clone())} act={act.clone()} />
                     <NoticeBar {notice} watched={self.experiments.watched()} act={act.clone()} />
@@ -100,6 +100,26 @@ impl App {
         if layout.has_one_panel && self.page.details.is_some() { OpenPanels::default() } else { self.panels().shown(layout) }
     }
 
+    /// Tells the style sheet which parts there are. With `:has()`, the browser would check again after every change anywhere in the page.
+    fn layout_classes(&self, shown: &OpenPanels, visit: Visit) -> Classes {
+        let has_details = self.page.details.is_some();
+        let classes = [
+            ("app", true),
+            ("has-lesson", self.lesson.view().is_some()),
+            ("hides-run", visit.hides_run),
+            ("has-details", has_details),
+            ("has-left", shown.has(Panel::Manifest) || shown.has(Panel::Failures)),
+            ("has-right", has_details || shown.has(Panel::Why) || shown.has(Panel::Events) || self.has_first_moves(shown, visit)),
+            ("has-terminal", shown.has(Panel::Kubectl)),
+        ];
+        classes.into_iter().filter_map(|(class, applies)| applies.then_some(class)).collect()
+    }
+
+    fn has_first_moves(&self, shown: &OpenPanels, visit: Visit) -> bool {
+        let is_free = !shown.has(Panel::Why) && !shown.has(Panel::Events);
+        visit.is_untouched && is_free && (!self.layout().has_one_panel || shown.last().is_none())
+    }
+
     /// Whoever opens a panel other than Why has understood what the page is for.
     fn visit(&self, shown: &OpenPanels) -> Visit {
         let has_tools = Panel::ALL.into_iter().any(|panel| panel != Panel::Why && shown.has(panel));
@@ -122,24 +142,22 @@ impl App {
     /// Draws the panels that explain.
     fn draw_right_column(&self, shown: &OpenPanels, visit: Visit) -> Html {
         let (page, act, is_fast) = (&self.page, &self.act, self.time.is_fast());
-        let is_free = !shown.has(Panel::Why) && !shown.has(Panel::Events);
-        let has_first_moves = visit.is_untouched && is_free && (!self.layout().has_one_panel || shown.last().is_none());
         html! {
             <div class="column right">
                 if let Some(detail) = &page.details {
                     <DetailPanel detail={detail.clone()} act={act.clone()} />
                 }
-                if has_first_moves {
+                if self.has_first_moves(shown, visit) {
                     <FirstMoves act={act.clone()} />
                 }
                 if shown.has(Panel::Why) {
-                    <Staggered {is_fast} frames=2>
+                    <Staggered {is_fast} delay_frames=2>
                         <Why snapshot={page.snapshot.clone()} action={page.explained.map_or(0, |action| action.number)}
                             deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} act={act.clone()} />
                     </Staggered>
                 }
                 if shown.has(Panel::Events) {
-                    <Staggered {is_fast} frames=4><Records view={page.records.clone()} {is_fast} act={act.clone()} /></Staggered>
+                    <Staggered {is_fast} delay_frames=4><Records view={page.records.clone()} {is_fast} act={act.clone()} /></Staggered>
                 }
             </div>
         }

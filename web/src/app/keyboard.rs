@@ -8,7 +8,7 @@ use super::{Action, App, DisplayAction, LessonAction, Panel, ShareAction, Termin
 pub(crate) struct FocusedElement {
     /// A text field or a dialog.
     pub takes_all_keys: bool,
-    /// A line of text beside a lesson, which goes on nevertheless when a presenter's remote says so.
+    /// The field lets PageUp and PageDown through, so that a presenter's remote still works.
     pub leaves_page_keys: bool,
     /// A button or a link, which Space presses.
     pub takes_space: bool,

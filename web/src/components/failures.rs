@@ -119,7 +119,7 @@ fn describe(consequence: &Consequence) -> Html {
     }
 }
 
-/// The choice of a target, and the buttons to inject or cancel the aimed failure.
+/// Draws the choice of a target, and the buttons Inject and Cancel.
 fn controls(kind: FailureKind, failure: &PossibleFailure, act: &Callback<Action>) -> Html {
     let inject = act.reform(|_: MouseEvent| Action::Failures(FailuresAction::Inject));
     let cancel = act.reform(|_: MouseEvent| Action::Failures(FailuresAction::CancelAim));

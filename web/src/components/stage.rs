@@ -145,12 +145,12 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
             }
             <Ruler deployment={deployment.clone()} scale={Scale::of(deployment)} track={room.track} />
             <div class="stage-body">
-                <Staggered is_fast={props.is_fast} frames=1>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
+                <Staggered is_fast={props.is_fast} delay_frames=1>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
                 { probe() }
             </div>
             <Legend counts={count_states(deployment)} marked={props.choices.marked} act={props.act.clone()} />
             if props.choices.grouping != Grouping::Table {
-                <div class="sr"><Staggered is_fast={props.is_fast} frames=3>{ table(false) }</Staggered></div>
+                <div class="sr"><Staggered is_fast={props.is_fast} delay_frames=3>{ table(false) }</Staggered></div>
             }
         </>
     }

@@ -6,8 +6,8 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(crate) struct StaggeredProps {
     pub is_fast: bool,
-    /// The delay. Each part has its own.
-    pub frames: u32,
+    /// Differs for each part, so that they are updated in different frames.
+    pub delay_frames: u32,
     pub children: Html,
 }
 
@@ -28,6 +28,7 @@ impl Component for Staggered {
     }
 
     fn changed(&mut self, ctx: &Context<Staggered>, old: &StaggeredProps) -> bool {
+        // The update that stops time changes as much as those before it.
         if ctx.props().is_fast || old.is_fast {
             self.waiting.get_or_insert_with(|| Frames::start(ctx.link().callback(drop)));
         }
@@ -36,7 +37,7 @@ impl Component for Staggered {
 
     fn update(&mut self, ctx: &Context<Staggered>, (): ()) -> bool {
         self.frames_waited += 1;
-        if self.frames_waited >= ctx.props().frames {
+        if self.frames_waited >= ctx.props().delay_frames {
             *self = Staggered::default();
         }
         self.waiting.is_none()
