@@ -10,7 +10,7 @@ use crate::command;
 use crate::debian;
 use crate::node;
 use crate::project::Project;
-use crate::wasm_std::{self, Source};
+use crate::wasm_std::{self, Provider};
 
 struct Finding {
     name: &'static str,
@@ -58,15 +58,15 @@ fn lints() -> Finding {
     let has = |tool: &str| command::output(Command::new("cargo").args([tool, "--version"]));
     match (has("fmt"), has("clippy")) {
         (Ok(_), Ok(clippy)) => here(name, clippy),
-        _ => missing(name, "run: rustup component add rustfmt clippy (only `cargo xtask test` needs them)".into()),
+        _ => missing(name, "run: rustup component add rustfmt clippy (only `cargo xtask lint` needs them)".into()),
     }
 }
 
 fn wasm_library() -> Finding {
     let name = "Wasm standard library";
-    match wasm_std::sources().next() {
-        Some(Source::Toolchain) => here(name, "built from the toolchain's sources".into()),
-        Some(source) => provided(name, format!("built once, with sources from {}", source.name())),
+    match wasm_std::providers().next() {
+        Some(Provider::Toolchain) => here(name, "built from the toolchain's sources".into()),
+        Some(provider) => provided(name, format!("built once, with sources from {}", provider.name())),
         None => missing(name, wasm_std::ADVICE.into()),
     }
 }

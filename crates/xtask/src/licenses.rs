@@ -17,7 +17,7 @@ use crate::wasm_std::TARGET;
 const NAME: &str = "licenses.txt";
 
 struct Package {
-    /// With its version.
+    /// The name and the version.
     name: String,
     /// An SPDX expression.
     license: String,

@@ -1,7 +1,7 @@
-//! `cargo xtask profile`: records which functions of the Wasm modules a first visit does not call. They can wait: see `split.rs`.
+//! `cargo xtask profile`: records which functions of the Wasm modules a first visit does not call. They are loaded later: see `split.rs`.
 //!
-//! `profiles/` has a file for each module, with a hash of each such function's name. Functions that are new since the last recording do
-//! not wait.
+//! `profiles/` has a file for each module, with a hash of each such function's name. Functions that are new since the last recording
+//! are loaded at once.
 
 use std::collections::{BTreeMap, HashSet};
 use std::hash::Hasher;

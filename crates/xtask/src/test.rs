@@ -1,7 +1,7 @@
 //! `cargo xtask test`: all tests, in stages. `--only` selects some of them.
 //! While the native tests run, the page is built and the browsers are installed.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
@@ -152,7 +152,7 @@ fn browser(project: &Project, Browsers { chromium, firefox }: Browsers) -> Resul
     command::run(&mut tests)
 }
 
-/// Deals the files with browser tests out to a few modules that import them. Node would start a process, and so a browser, for each file.
+/// Groups the files with browser tests into a few modules. Otherwise each file would start a browser of its own.
 fn write_shards(project: &Project) -> Result<Vec<PathBuf>> {
     let mut specs = files::with_extension(&project.root().join("tests/browser"), "mjs")?;
     specs.retain(|path| path.to_string_lossy().ends_with(".spec.mjs"));
@@ -161,9 +161,13 @@ fn write_shards(project: &Project) -> Result<Vec<PathBuf>> {
     let folder = project.work("shards");
     files::recreate_folder(&folder)?;
     let write = |shard: usize| {
-        let import = |spec: &PathBuf| format!("import {};\n", json!(format!("file://{}", spec.display())));
+        let import = |spec: &PathBuf| format!("import {};\n", json!(file_url(spec)));
         let path = folder.join(format!("{shard}.mjs"));
         files::write(&path, &specs.iter().skip(shard).step_by(count).map(import).collect::<String>()).map(|()| path)
     };
     (0..count).map(write).collect()
+}
+
+fn file_url(path: &Path) -> String {
+    format!("file://{}", path.display()).replace('%', "%25").replace('#', "%23").replace('?', "%3F")
 }

@@ -24,7 +24,7 @@ pub(crate) const ADVICE: &str = "install rustup (https://rustup.rs), or your dis
 
 /// A way to get the sources.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum Provider {
     /// They are installed with the current toolchain.
     Toolchain,
     CondaForge,
@@ -33,18 +33,19 @@ pub(crate) enum Source {
     Rustup,
 }
 
-/// Returns the ways that may work on this machine, in the order in which they are tried.
-pub(crate) fn sources() -> impl Iterator<Item = Source> {
+/// Returns the ways that may work on this machine, in the order in which they are tried. rustup comes last, because it changes the
+/// user's toolchain.
+pub(crate) fn providers() -> impl Iterator<Item = Provider> {
     let runs = |program: &str| command::output(Command::new(program).arg("--version")).is_ok();
-    [Source::Toolchain, Source::CondaForge, Source::Debian, Source::Rustup].into_iter().filter(move |source| match source {
-        Source::Toolchain => toolchain_root().is_ok_and(|root| root.join(LIBRARY).exists()),
-        Source::CondaForge => runs("micromamba"),
-        Source::Debian => debian::are_installed(&DEBIAN_PACKAGES) || debian::can_install(),
-        Source::Rustup => runs("rustup"),
+    [Provider::Toolchain, Provider::CondaForge, Provider::Debian, Provider::Rustup].into_iter().filter(move |provider| match provider {
+        Provider::Toolchain => toolchain_root().is_ok_and(|root| root.join(LIBRARY).exists()),
+        Provider::CondaForge => runs("micromamba"),
+        Provider::Debian => debian::are_installed(&DEBIAN_PACKAGES) || debian::can_install(),
+        Provider::Rustup => runs("rustup"),
     })
 }
 
-impl Source {
+impl Provider {
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Toolchain => "the toolchain",
@@ -80,10 +81,10 @@ pub(crate) fn cargo_rustc(project: &Project) -> Result<Command> {
 }
 
 fn find_compiler(project: &Project) -> Result<Compiler> {
-    for source in sources() {
-        match source.install(project) {
+    for provider in providers() {
+        match provider.install(project) {
             Ok(compiler) => return Ok(compiler),
-            Err(error) => println!("  cannot get the sources of Rust's standard library from {}: {error:#}", source.name()),
+            Err(error) => println!("  cannot get the sources of Rust's standard library from {}: {error:#}", provider.name()),
         }
     }
     bail!("the page needs the sources of Rust's standard library: {ADVICE}")
@@ -99,7 +100,7 @@ impl Compiler {
     fn cargo(&self, project: &Project, subcommand: &str, flags: &[&str]) -> Command {
         // Panic messages contain paths, which should be the same on all machines.
         let short_paths = format!("--remap-path-prefix={}=library", self.library.display());
-        // Only these names tell generic functions apart.
+        // Only v0 symbol names distinguish the instances of a generic function.
         let flags = [flags, &["-Csymbol-mangling-version=v0", &short_paths]].concat();
         let mut cargo = command::cargo(project);
         cargo.args([subcommand, "--target", TARGET]).env("RUSTC", self.rustc).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
