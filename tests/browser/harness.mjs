@@ -123,12 +123,14 @@ export async function openPage(t, site, options = {}) {
   page.setDefaultTimeout(TIMEOUT_MS);
   page.problems = watchProblems(page, site.url);
   waitForDrawing(page);
+  await page.addInitScript(trackTimers);
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ colorScheme: theme });
   if (!isFirstVisit) await page.addInitScript(openPanels, options.panels ?? PANELS);
   if (saved !== undefined) await page.addInitScript(restoreTab, saved);
   await page.goto(new URL(path, site.url).href);
   await page.waitForFunction(() => !document.getElementById("shell-status"));
+  await page.evaluate(nextTasks);
   return page;
 }
 
@@ -156,7 +158,22 @@ function waitForDrawing(page) {
   extend(locators, ["check", "click", "fill", "press", "selectOption", "uncheck"], (locator) => locator.page());
 }
 
-const nextTasks = () => new Promise((done) => setTimeout(() => setTimeout(() => setTimeout(done))));
+/** Keeps a set of the timers without a delay that are still to fire. Yew continues to draw in such a timer. */
+function trackTimers() {
+  const { setTimeout, clearTimeout } = globalThis;
+  const pending = (globalThis.pendingTimers = new Set());
+  globalThis.setTimeout = (callback, delay, ...rest) => {
+    const id = setTimeout(() => (pending.delete(id), callback(...rest)), delay);
+    if (!delay) pending.add(id);
+    return id;
+  };
+  globalThis.clearTimeout = (id) => (pending.delete(id), clearTimeout(id));
+}
+
+/** Lets three tasks pass, and more while the page is still drawing. */
+async function nextTasks() {
+  for (let tasks = 0; tasks < 3 || (tasks < 30 && globalThis.pendingTimers?.size); tasks += 1) await new Promise((done) => setTimeout(done));
+}
 
 /** Fills the storage before the page starts for the first time. After a reload, the page has saved the experiment itself. */
 function restoreTab(text) {

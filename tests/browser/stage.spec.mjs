@@ -140,6 +140,25 @@ for (const [name, size] of Object.entries(WINDOWS)) {
   });
 }
 
+test("while time runs fast only the first Events are drawn, and all panels catch up afterwards", async (t) => {
+  const page = await openPage(t, site, DESKTOP);
+  const hasRows = (count) => page.waitForFunction((count) => document.querySelectorAll(".record").length === count, count);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  // This image cannot be pulled, so time does not stop by itself.
+  await run(page, "kubectl create deployment web --image=nginx:1.91 --replicas=150");
+  await page.locator("select.speed").first().selectOption("3");
+  await page.locator(".btn.play").click();
+  await hasRows(10);
+  await run(page, "kubectl set image deployment/web nginx=nginx:1.9.1");
+  await page.locator(".notice", { hasText: "Nothing more " }).first().waitFor();
+  await hasRows(100);
+  assert.equal(await available(page), "150");
+  assert.match(await page.locator(".lane .sum").first().textContent(), /^150 Pods, all available/);
+  assert.deepEqual(await page.locator(".stage-table tfoot td").allTextContents(), ["150", "150", "150", "150", "0"]);
+  assert.match(await page.locator(".why-head").innerText(), /complete/);
+  assert.deepEqual(page.problems, []);
+});
+
 test("the projector size makes everything larger", async (t) => {
   const page = await deploy(t, 3);
   await page.evaluate(() => document.documentElement.setAttribute("data-size", "projector"));

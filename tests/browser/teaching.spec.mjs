@@ -90,7 +90,7 @@ test("the handout with a QR code for each lesson prints on one sheet", async (t)
   const page = await openPage(t, site, { isFirstVisit: true, ...DESKTOP });
   for (const language of ["en", "zh-CN"]) {
     await page.locator("#language").selectOption(language);
-    await page.locator(".top").getByRole("button", { name: /^(Lessons|课程列表)$/ }).click();
+    await page.locator(".top").getByRole("button", { name: language === "en" ? "Lessons" : "课程列表", exact: true }).click();
     await page.evaluate(() => new Promise((printed) => {
       globalThis.print = printed;
       document.querySelector("dialog.lessons footer button:last-of-type").click();

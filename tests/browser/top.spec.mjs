@@ -118,8 +118,9 @@ test("the page can be Chinese, also after a reload", async (t) => {
   const page = await openPage(t, site);
   assert.equal(await page.evaluate(() => document.documentElement.lang), "en");
   await page.locator("#language").selectOption("zh-CN");
-  assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-CN");
-  assert.equal(await page.evaluate(() => document.activeElement.id), "language");
+  // The texts are downloaded first.
+  await page.getByRole("button", { name: "播放" }).first().waitFor();
+  await page.locator("html[lang=zh-CN] #language:focus").waitFor();
   await page.locator(".cm-editor").waitFor();
   await choose(page, "更新镜像");
   await toEnd(page);
