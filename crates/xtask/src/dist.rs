@@ -19,7 +19,7 @@ use crate::wasm::{self, EMBED, PAGE, Profile};
 /// Builds the page into `dist`. Replaces the previous build only after everything has succeeded.
 pub(crate) fn build(project: &Project, profile: Profile, dist: &Path) -> Result<()> {
     node::install_packages(project)?;
-    let modules = Modules { page: wasm::build(project, PAGE, profile)?, embed: wasm::build(project, EMBED, profile)? };
+    let modules = build_modules(project, profile)?;
     let staging = project.work(&format!("staging-{}", profile.folder_name()));
     files::recreate_folder(&staging)?;
     let bundle = bundle::bundle(project, profile, &modules, &staging)?;
@@ -38,6 +38,15 @@ pub(crate) fn build(project: &Project, profile: Profile, dist: &Path) -> Result<
         compress(project, &staging)?;
     }
     replace(&staging, dist)
+}
+
+/// Finishes the page's module while that of figures is compiled. Each of the two needs only one core.
+fn build_modules(project: &Project, profile: Profile) -> Result<Modules> {
+    let compiled = wasm::compile(project, PAGE, profile)?;
+    std::thread::scope(|scope| {
+        let embed = scope.spawn(|| wasm::build(project, EMBED, profile));
+        Ok(Modules { page: wasm::finish(project, PAGE, profile, &compiled)?, embed: embed.join().expect("errors are returned")? })
+    })
 }
 
 /// The HTML pages in the root of the repository.

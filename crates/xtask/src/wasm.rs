@@ -84,7 +84,11 @@ impl Profile {
 
 /// Builds the Wasm module and its JavaScript, and returns their folder.
 pub(crate) fn build(project: &Project, module: Module, profile: Profile) -> Result<PathBuf> {
-    let compiled = compile(project, module, profile)?;
+    finish(project, module, profile, &compile(project, module, profile)?)
+}
+
+/// The part of [`build`] after [`compile`].
+pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compiled: &Path) -> Result<PathBuf> {
     let folder = project.work(&format!("wasm-{}-{}", module.name, profile.folder_name()));
     let waiting = fs::read_to_string(profile::path(project, module.name)).unwrap_or_default();
     // Cargo.toml contains the version of wasm-bindgen.
@@ -94,10 +98,10 @@ pub(crate) fn build(project: &Project, module: Module, profile: Profile) -> Resu
         .text(&WASM_OPT_FLAGS.join(" "))
         .text(include_str!("split.rs"))
         .text(&waiting)
-        .file(&compiled)?;
+        .file(compiled)?;
     stamp::once(&folder, &inputs, || {
         files::recreate_folder(&folder)?;
-        bind(module, &compiled, &folder, profile)?;
+        bind(module, compiled, &folder, profile)?;
         let parts = write_parts(module, &folder, profile, &waiting)?;
         if profile == Profile::Release {
             parts.iter().try_for_each(|part| optimise(project, part))?;
@@ -161,7 +165,7 @@ fn write_parts(module: Module, folder: &Path, profile: Profile, waiting: &str) -
 fn optimise(project: &Project, module: &Path) -> Result<()> {
     let mut wasm_opt = node::program(project, "binaryen/bin/wasm-opt");
     wasm_opt.args(WASM_OPT_FLAGS).arg(module).arg("-o").arg(module);
-    command::run_logged(project, "wasm-opt", &mut wasm_opt)
+    command::run_logged(project, &format!("wasm-opt {}", module.file_name().unwrap_or_default().display()), &mut wasm_opt)
 }
 
 #[cfg(test)]
