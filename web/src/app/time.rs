@@ -186,7 +186,7 @@ impl App {
         self.time.playing = Some(if dom::prefers_reduced_motion() {
             Frames::every(EVENT_MS, ctx.link().callback(|_| Message::NextEvent))
         } else {
-            Frames::start(ctx.link().callback(Message::Frame))
+            Frames::after_each(ctx.link().callback(Message::Frame))
         });
     }
 

@@ -1,4 +1,4 @@
-//! Callbacks after each frame, at intervals, and once after a while.
+//! Callbacks before or after each frame, at intervals, and once after a while.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,6 +16,7 @@ pub(crate) struct Frames {
 struct Control {
     is_stopped: Cell<bool>,
     rest_ms: Cell<i32>,
+    is_after_frame: bool,
 }
 
 impl Drop for Frames {
@@ -32,9 +33,16 @@ pub(crate) fn now() -> f64 {
 }
 
 impl Frames {
-    /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
+    /// Calls `each` before each frame with the milliseconds since the last call. A hidden page has no frames.
     pub(crate) fn start(each: Callback<f64>) -> Frames {
         let control = Rc::<Control>::default();
+        request_frame(control.clone(), now(), each);
+        Frames { control }
+    }
+
+    /// Like `start`, but calls `each` after the frame, in a task of its own. Its work then does not add to that of layout and painting.
+    pub(crate) fn after_each(each: Callback<f64>) -> Frames {
+        let control = Rc::new(Control { is_after_frame: true, ..Control::default() });
         request_frame(control.clone(), now(), each);
         Frames { control }
     }
@@ -53,6 +61,7 @@ impl Frames {
 }
 
 fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
+    let is_after_frame = control.is_after_frame;
     let call = move || {
         if control.is_stopped.get() {
             return;
@@ -64,8 +73,7 @@ fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
             rest => after(rest, move || request_frame(control, now, each)),
         }
     };
-    // The frame's own task has enough to do with layout and painting.
-    let frame = Closure::once_into_js(move || after(0, call));
+    let frame = Closure::once_into_js(move || if is_after_frame { after(0, call) } else { call() });
     if let Some(window) = web_sys::window() {
         let _ = window.request_animation_frame(frame.unchecked_ref());
     }

@@ -50,7 +50,7 @@ fn use_row_count(all: usize, is_fast: bool) -> usize {
         if is_fast || !has_more {
             limit.set(if is_fast { ROWS_AT_ONCE } else { usize::MAX });
         }
-        let growing = (has_more && !is_fast).then(|| Frames::start(Callback::from(move |_| limit.set(count + ROWS_AT_ONCE))));
+        let growing = (has_more && !is_fast).then(|| Frames::after_each(Callback::from(move |_| limit.set(count + ROWS_AT_ONCE))));
         move || drop(growing)
     });
     count
