@@ -44,7 +44,7 @@ for (const [name, size] of Object.entries({ ...WINDOWS, "1280x720": { width: 128
   });
 }
 
-test("a first visit plays before the second part of the module has come", async (t) => {
+test("a first visit plays before the second part of the module has come", { skip: process.env.STALE_PROFILE }, async (t) => {
   const context = await newContext(t, site);
   await context.route("**/rollscope_rest-*", (route) => route.abort());
   const page = await visit(t, DESKTOP, { context });

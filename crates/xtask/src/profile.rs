@@ -19,9 +19,12 @@ use crate::dist;
 use crate::files;
 use crate::project::Project;
 use crate::wasm::Profile;
+use crate::wasm_std;
 
 /// Precedes the hash in the names of exported globals.
 const CALLED: &str = "called:";
+/// The file with the version of the compiler that the profiles were recorded with.
+const COMPILER: &str = "compiler";
 
 /// Plays a first visit in Chromium, and writes the files in `profiles`.
 pub(crate) fn record(project: &Project) -> Result<()> {
@@ -30,12 +33,18 @@ pub(crate) fn record(project: &Project) -> Result<()> {
     let mut visits = Command::new("node");
     visits.arg(project.root().join("crates/xtask/src/first_visits.mjs")).arg(&folder).env("CHROME", chromium::provide(project)?);
     let names: BTreeMap<String, Vec<String>> = serde_json::from_str(&command::output(&mut visits)?).context("the visits failed")?;
+    files::write(&path(project, COMPILER), &format!("{}\n", wasm_std::compiler_version(project)?))?;
     for (module, uncalled) in names {
         println!("{module}: {} functions can wait", uncalled.len());
         let hashes: String = uncalled.iter().filter_map(|name| name.strip_prefix(CALLED)).map(|hash| format!("{hash}\n")).collect();
         files::write(&path(project, &module), &hashes)?;
     }
     Ok(())
+}
+
+/// Another compiler inlines other functions, so a first visit may have to wait for the second part.
+pub(crate) fn is_from_this_compiler(project: &Project) -> Result<bool> {
+    Ok(files::read(&path(project, COMPILER))?.trim_end() == wasm_std::compiler_version(project)?)
 }
 
 pub(crate) fn path(project: &Project, module: &str) -> PathBuf {

@@ -80,6 +80,10 @@ pub(crate) fn cargo_rustc(project: &Project) -> Result<Command> {
     Ok(cargo)
 }
 
+pub(crate) fn compiler_version(project: &Project) -> Result<String> {
+    version(find_compiler(project)?.rustc)
+}
+
 fn find_compiler(project: &Project) -> Result<Compiler> {
     for provider in providers() {
         match provider.install(project) {
