@@ -56,8 +56,8 @@ class Chart {
   constructor(parent, words) {
     Object.assign(this, { parent, words, now: 0, data: null, plot: null, edges: [] });
     this.restyle = () => this.build();
-    // This frame has already laid out the page, so the chart is drawn in the next one.
-    this.resizes = new ResizeObserver(() => requestAnimationFrame(() => this.resize()));
+    // This frame has already laid out the page, so the chart is drawn after it.
+    this.resizes = new ResizeObserver(() => setTimeout(() => this.resize()));
     this.resizes.observe(parent);
     this.themes = new MutationObserver(this.restyle);
     this.themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme", "data-size", "data-fold", "lang"] });

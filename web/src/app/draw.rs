@@ -151,13 +151,13 @@ impl App {
                     <FirstMoves act={act.clone()} />
                 }
                 if shown.has(Panel::Why) {
-                    <Staggered {is_fast} delay_frames=2>
+                    <Staggered {is_fast} delay_frames=3>
                         <Why snapshot={page.snapshot.clone()} action={page.explained.map_or(0, |action| action.number)}
                             deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} act={act.clone()} />
                     </Staggered>
                 }
                 if shown.has(Panel::Events) {
-                    <Staggered {is_fast} delay_frames=4><Records view={page.records.clone()} {is_fast} act={act.clone()} /></Staggered>
+                    <Staggered {is_fast} delay_frames=5><Records view={page.records.clone()} {is_fast} act={act.clone()} /></Staggered>
                 }
             </div>
         }

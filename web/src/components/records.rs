@@ -12,7 +12,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// About as many rows as fit into the panel.
-const ROWS_AT_ONCE: usize = 10;
+const ROWS_WHILE_FAST: usize = 10;
+const ROWS_PER_FRAME: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RecordsProps {
@@ -45,12 +46,12 @@ pub(crate) fn Records(RecordsProps { view, is_fast, act }: &RecordsProps) -> Htm
 #[hook]
 fn use_row_count(all: usize, is_fast: bool) -> usize {
     let limit = use_state_eq(|| usize::MAX);
-    let count = all.min(if is_fast { ROWS_AT_ONCE } else { *limit });
+    let count = all.min(if is_fast { ROWS_WHILE_FAST } else { *limit });
     use_effect_with((is_fast, count, count < all), move |&(_, _, has_more)| {
         if is_fast || !has_more {
-            limit.set(if is_fast { ROWS_AT_ONCE } else { usize::MAX });
+            limit.set(if is_fast { ROWS_WHILE_FAST } else { usize::MAX });
         }
-        let growing = (has_more && !is_fast).then(|| Frames::after_each(Callback::from(move |_| limit.set(count + ROWS_AT_ONCE))));
+        let growing = (has_more && !is_fast).then(|| Frames::after_each(Callback::from(move |_| limit.set(count + ROWS_PER_FRAME))));
         move || drop(growing)
     });
     count

@@ -143,14 +143,16 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
             if !props.visit.is_first && !deployment.key.is_empty() {
                 <Conditions conditions={deployment.conditions.clone()} deadline={deployment.deadline_left} deployment={deployment.key.clone()} act={props.act.clone()} />
             }
-            <Ruler deployment={deployment.clone()} scale={Scale::of(deployment)} track={room.track} />
+            <Staggered is_fast={props.is_fast} delay_frames=1>
+                <Ruler deployment={deployment.clone()} scale={Scale::of(deployment)} track={room.track} />
+            </Staggered>
             <div class="stage-body">
-                <Staggered is_fast={props.is_fast} delay_frames=1>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
+                <Staggered is_fast={props.is_fast} delay_frames=2>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
                 { probe() }
             </div>
             <Legend counts={count_states(deployment)} marked={props.choices.marked} act={props.act.clone()} />
             if props.choices.grouping != Grouping::Table {
-                <div class="sr"><Staggered is_fast={props.is_fast} delay_frames=3>{ table(false) }</Staggered></div>
+                <div class="sr"><Staggered is_fast={props.is_fast} delay_frames=4>{ table(false) }</Staggered></div>
             }
         </>
     }

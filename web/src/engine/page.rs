@@ -18,6 +18,7 @@ use forecast::Outlook;
 use progress::Progress;
 use records::{RecordsChoices, RecordsView};
 use rollscope_figure::scene::UNOWNED;
+use rollscope_playground::chart::Chart;
 use rollscope_playground::explain::Upcoming;
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::time_axis::TimeAxis;
@@ -26,7 +27,7 @@ use rollscope_words::Language;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use terminal::{EntriesSource, Entry};
-use timeline::{BranchView, LookBack, Mark, TimelineSource, TimelineView};
+use timeline::{BranchView, ChartSource, LookBack, Mark, TimelineSource, TimelineView};
 
 /// The playhead moves at least this far, in per cent of the chart: about a pixel.
 const LEAST_MOVE: f64 = 0.05;
@@ -136,6 +137,7 @@ pub(crate) struct PageSource {
 pub(crate) struct PageMemory {
     page: Memo<PageSource, Page>,
     entries: Memo<EntriesSource, Vec<Entry>>,
+    chart: Memo<ChartSource, Chart>,
     timeline: Memo<TimelineSource, TimelineView>,
     look_back: LookBack,
 }
@@ -181,7 +183,7 @@ impl Engine {
         let branch = self.experiment.branch();
         self.memory.look_back.update(branch, self.memory.timeline.value().axis.start());
         let timeline_source = TimelineSource::new(branch, &key, self.memory.look_back, selection.unfolded.clone());
-        let timeline = self.memory.timeline.get(timeline_source, |source| timeline::timeline(branch, source));
+        let timeline = self.memory.timeline.get(timeline_source, |source| timeline::timeline(branch, source, &mut self.memory.chart));
         let entries = EntriesSource::new(branch, selection.first_entry, selection.open_edit.clone());
         let outlook = self.outlook(&key, *is_future_known);
         let failures = self.failures(selection, &snapshot, &outlook);

@@ -2,6 +2,7 @@
 
 use super::apply::start_up_label;
 use super::failures::injection_label;
+use crate::engine::memo::Memo;
 use crate::words::{language, t, tf};
 use rollscope_playground::branch::Branch;
 use rollscope_playground::chart::{Chart, ShownTime, chart, time_axis};
@@ -27,7 +28,7 @@ pub(crate) struct TimelineView {
     /// Commands, failures and the ends of rollouts, in order of time.
     pub marks: Vec<Mark>,
     pub ticks: Vec<Tick>,
-    pub chart: Chart,
+    pub chart: Rc<Chart>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -73,15 +74,21 @@ pub(crate) struct BranchView {
     pub is_current: bool,
 }
 
-/// The inputs from which a timeline was computed.
-#[derive(Debug, PartialEq)]
-pub(crate) struct TimelineSource {
+/// The inputs from which a chart was computed. They stay the same while a known future is played.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ChartSource {
     deployment: String,
     branch: usize,
     inputs: usize,
     actions: usize,
     samples: usize,
     last_sample: Option<Rc<Sample>>,
+}
+
+/// The inputs from which a timeline was computed.
+#[derive(Debug, PartialEq)]
+pub(crate) struct TimelineSource {
+    chart: ChartSource,
     shown: ShownTime,
     language: Language,
 }
@@ -109,28 +116,27 @@ impl LookBack {
 impl TimelineSource {
     pub(super) fn new(branch: &Branch, deployment: &str, look_back: LookBack, unfolded: BTreeSet<u64>) -> TimelineSource {
         let played_until = branch.played_until().millis() / PLAYED_STEP * PLAYED_STEP;
-        TimelineSource {
+        let chart = ChartSource {
             deployment: deployment.to_string(),
             branch: branch.number(),
             inputs: branch.inputs().len(),
             actions: branch.actions().len(),
             samples: branch.samples().len(),
             last_sample: branch.samples().last().cloned(),
-            shown: ShownTime { looked_back_at: look_back.at, played_until, unfolded },
-            language: language(),
-        }
+        };
+        TimelineSource { chart, shown: ShownTime { looked_back_at: look_back.at, played_until, unfolded }, language: language() }
     }
 }
 
-pub(super) fn timeline(branch: &Branch, source: &TimelineSource) -> TimelineView {
-    let chart = chart(branch.samples(), &source.deployment);
+pub(super) fn timeline(branch: &Branch, source: &TimelineSource, last_chart: &mut Memo<ChartSource, Chart>) -> TimelineView {
+    let chart = last_chart.get(source.chart.clone(), |source| chart(branch.samples(), &source.deployment));
     let axis = time_axis(branch, &chart, &source.shown);
     let mark = |label: &'static str, kind: MarkKind| move |&at: &u64| Mark { at, label: t(label).to_string(), kind, moment: None };
     let (recoveries, completions): (Vec<u64>, Vec<u64>) = chart.completions.iter().partition(|at| chart.recoveries.contains(at));
     let recoveries = recoveries.iter().map(mark(key("all available"), MarkKind::Complete));
     let completions = completions.iter().map(mark(key("complete"), MarkKind::Complete));
     let deadlines = chart.deadlines.iter().map(mark(key("deadline"), MarkKind::Deadline));
-    let all = command_marks(branch, &source.deployment).into_iter().chain(completions).chain(recoveries).chain(deadlines);
+    let all = command_marks(branch, &source.chart.deployment).into_iter().chain(completions).chain(recoveries).chain(deadlines);
     let mut marks: Vec<Mark> = all.filter(|mark| (axis.start()..=axis.end()).contains(&mark.at)).collect();
     marks.sort_by_key(|mark| mark.at);
     TimelineView { ticks: ticks(branch, &axis), marks, chart, axis }
