@@ -61,7 +61,8 @@ impl Frames {
 }
 
 fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
-    let is_after_frame = control.is_after_frame;
+    // After a rest there is little to do, and drawing it late would cost a second frame.
+    let is_after_frame = control.is_after_frame && control.rest_ms.get() == 0;
     let call = move || {
         if control.is_stopped.get() {
             return;
