@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const DOCUMENT: &str = "docs/scenarios.md";
-/// What an example leaves out.
+/// Defaults for the keys that an example omits.
 const REST: [(&str, &str); 5] = [
     ("scenario:", "scenario: v1\n"),
     ("name:", "name: part\n"),

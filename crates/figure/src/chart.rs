@@ -96,7 +96,7 @@ pub(crate) fn texture(hue: u8) -> Option<Element> {
 fn future(canvas: &Canvas<'_>, now: SimTime) -> Element {
     let (Span { from, width }, height) = (canvas.room, canvas.height + OVERHANG);
     let veil = Element::new("rect").set("width", width).set("height", height).class("sheet").set("opacity", ".55");
-    // What is moved out of the chart is cut off.
+    // Clip the veil at the edge of the chart.
     let clip = Element::new("svg").set("x", from).set("y", canvas.top - OVERHANG).set("width", width).set("height", height);
     clip.with(Element::group_at(canvas.x(now.millis()) - from, 0.0).with(veil))
 }

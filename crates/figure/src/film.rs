@@ -5,7 +5,7 @@ use rollscope_playground::branch::Branch;
 use rollscope_playground::view::{DeploymentView, SimTime, snapshot};
 use rollscope_words::Language;
 
-/// What is shown before the rollout begins and after it is complete. All times are in milliseconds.
+/// The time shown before the rollout begins and after it is complete. All times are in milliseconds.
 const MARGIN: u64 = 2_000;
 const SECOND: u64 = 1_000;
 /// The most moments, apart from rounding.

@@ -19,7 +19,7 @@ pub struct Scene {
     /// Objects without a Deployment are drawn as if they had one. `None` if there are no such objects either.
     pub deployment: Option<DeploymentView>,
     pub now: SimTime,
-    /// What happened last to this Deployment.
+    /// Explains the last change to this Deployment.
     pub why: Option<WhyView>,
     /// The key of the Deployment in the chart. Before one exists, this is the first one that will.
     pub charted: String,

@@ -91,7 +91,7 @@ pub(crate) fn balance(runs: &[Run], font: Font, room: f64, most: usize) -> Vec<V
     const STEP: f64 = 10.0;
     let lines = wrap(runs, font, room, most);
     let narrower = (1..).map(|steps| room - f64::from(steps) * STEP).take_while(|width| *width > room / 2.0);
-    // What is cut off already must not become even shorter.
+    // A truncated text must not lose more words.
     let is_whole = wrap(runs, font, room, usize::MAX).len() == lines.len();
     let same = narrower.map(|room| wrap(runs, font, room, usize::MAX)).take_while(|narrower| is_whole && narrower.len() == lines.len());
     same.last().unwrap_or(lines)

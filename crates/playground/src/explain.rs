@@ -22,7 +22,7 @@ pub(crate) use replica_set::deletion_reason;
 pub use waits::Wait;
 pub(crate) use waits::waits;
 
-/// What happened last, why, and what prevents more.
+/// The last action, its reason, and the limit that prevents more.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WhyView {
     /// Index of the step in the branch.

@@ -1,4 +1,4 @@
-//! What becomes of later inputs when a command is given before them.
+//! Decides which later inputs to keep when a command is given in the past.
 //!
 //! Most commands leave them in place, so that a node can fail before a rollout, or maxSurge be larger in it. A command that gives a Deployment
 //! another template or number of Pods takes the place of later inputs, which would undo it again.

@@ -4,20 +4,20 @@
 //! and shows it with commands and their exact output.
 
 mod course;
-mod figures;
 mod head;
 mod markup;
 mod measure;
+mod measurements;
 mod parse;
 mod player;
 mod run;
 mod session;
 
 pub use course::{COURSE, Listed, Part};
-pub use figures::{Figures, Start};
 pub use head::{Head, Need};
 pub use markup::{Element, Markup};
 pub use measure::{Condition, Measure, Relation, Value};
+pub use measurements::{Measurements, Start};
 pub use parse::parse;
 pub use player::{Check, CheckResult, Player, Step, StepKind};
 pub use run::{Outcome, run};

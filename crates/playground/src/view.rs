@@ -39,7 +39,7 @@ pub struct Snapshot {
     pub nodes: Vec<NodeView>,
     /// The images of all Deployments and ReplicaSets, sorted.
     pub images: Vec<String>,
-    /// What happened last. `None` if the controllers have done nothing yet.
+    /// Explains the last action. `None` if the controllers have done nothing yet.
     pub why: Option<WhyView>,
     /// The waits of each Deployment, in the order of `deployments`.
     pub waits: Vec<Vec<Wait>>,

@@ -50,7 +50,7 @@ for (const [name, play] of [["rollscope", playPage], ["rollscope_embed", playFig
     await context.addInitScript(keepInstance);
     const page = await context.newPage();
     await play(page, site.url);
-    // What loads the rest cannot wait for it.
+    // The code that loads the second part must be in the first.
     await page.evaluate(() => instance.exports.load_rest());
     const list = new Set(await uncalled(page));
     lists[name] = lists[name]?.filter((note) => list.has(note)) ?? [...list];

@@ -59,7 +59,7 @@ pub(crate) struct SharedLink {
     pub length: usize,
     /// The present moment, and whether the link opens there.
     pub moment: (String, bool),
-    /// What the link holds, such as `2 commands`, and more about that.
+    /// The contents of the link: a label such as `2 commands`, and its details.
     pub contents: Vec<(String, String)>,
     pub code: Option<QrDrawing>,
 }

@@ -88,7 +88,7 @@ pub(crate) struct Note {
     pub hint: String,
 }
 
-/// What the user has entered for an image, in seconds.
+/// The times that the user has entered for an image, in seconds.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StartUp {
     pub image: String,

@@ -85,7 +85,7 @@ fn on_key(kind: FailureKind, act: &Callback<Action>) -> Callback<KeyboardEvent> 
     })
 }
 
-/// What the described failure does. It has the same place for all of them.
+/// Shows the effect of the selected failure, in the same place for all failures.
 fn effect(view: &FailuresView) -> Html {
     if let Some(injected) = &view.injected {
         return html! { injected };

@@ -104,7 +104,7 @@ fn running(props: &NextLineProps) -> Html {
     }
 }
 
-/// What the user can do now.
+/// Offers the user's next steps.
 fn moves(props: &NextLineProps) -> Html {
     if props.visit.is_lesson {
         return Html::default();

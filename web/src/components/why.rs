@@ -90,7 +90,7 @@ fn about(key: &str, props: &WhyProps) -> Html {
     html! { <p class="about">{ "Deployment " }<button type="button" class="value" onclick={show}>{ name }</button></p> }
 }
 
-/// What limits the rollout, and what changes that.
+/// Shows the limit that holds the rollout back, and when it lifts.
 fn not_more(why: &WhyView, props: &WhyProps) -> Html {
     let wait = waits(props).iter().find(|wait| !wait.is_deadline);
     if let (Some(_), Some(shown)) = (other(why, props), shown(props)) {
@@ -130,7 +130,7 @@ fn draw_wait(wait: &Wait) -> Html {
     html! { <p {class}>{ icon(glyph) }<span>{ sentence(&wait.sentence) }</span></p> }
 }
 
-/// What happens next if the user changes nothing.
+/// Shows the next action if the user changes nothing.
 fn next(props: &WhyProps) -> Html {
     let deadline = waits(props).iter().find(|wait| wait.is_deadline);
     let next_at = |at, what: Html| html! { <><b>{ tf("Next, at {}:", &[&clock(at)]) }</b>{ " " }{ what }</> };

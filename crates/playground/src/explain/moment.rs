@@ -17,7 +17,7 @@ use rollscope_cluster::trace::{Decision, Rule, Step, StepKind};
 use rollscope_words::{Language, key};
 use std::rc::Rc;
 
-/// What happened, and why. The reason may be empty.
+/// An action and its reason, which may be empty.
 type Headline = (Vec<Piece>, Vec<Piece>);
 
 /// Returns `None` as long as the controllers have done nothing.

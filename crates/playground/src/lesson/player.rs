@@ -1,6 +1,6 @@
 //! Plays a lesson step by step, as the page shows it: read, bet, compare, and then it is the learner's turn.
 
-use super::figures::{Figures, Start, is_complete};
+use super::measurements::{Measurements, Start, is_complete};
 use super::session::Session;
 use super::{Action, Block, Condition, Goal, Lesson, Markup, Question, Section, Value};
 use crate::branch::Branch;
@@ -175,12 +175,12 @@ impl Player {
         let start = self.reached[self.current].start;
         let conditions = self.section().goal().map_or(&[][..], |Goal { conditions, .. }| conditions);
         let given = Start { inputs: self.given_inputs(), ..start };
-        let has_acted = self.kind() == StepKind::Solution || Figures::of_rollout(branch, given).is_some();
-        let figures = Figures::since(branch, start);
+        let has_acted = self.kind() == StepKind::Solution || Measurements::of_rollout(branch, given).is_some();
+        let measurements = Measurements::since(branch, start);
         // If all Pods are as they should be, the learner has not begun the rollout yet.
         let waits = branch.samples().last().is_some_and(|sample| is_complete(sample));
         let check = |condition: &Condition| {
-            let value = figures.value(condition.measure);
+            let value = measurements.value(condition.measure);
             let holds = condition.holds(value);
             let is_open = !has_acted || !holds && value == Value::Never && waits;
             Check { condition: *condition, result: (!is_open).then_some(CheckResult { value, holds }) }
@@ -208,7 +208,7 @@ impl Player {
         run_blocks(&mut session, &mut section.blocks[blocks]);
         let answer = measure.and_then(|measure| {
             session.look_ahead();
-            Figures::of_rollout(session.experiment.branch(), start).map(|figures| figures.value(measure))
+            Measurements::of_rollout(session.experiment.branch(), start).map(|measurements| measurements.value(measure))
         });
         let shown = self.before_changes(session.experiment.clone(), index);
         self.reached.push(Reached { session, start, shown, bet: None, answer });

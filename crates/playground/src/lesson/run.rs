@@ -1,6 +1,6 @@
 //! Runs lessons as tests: compares what commands print, and checks the answers to predictions, the goals and their solutions.
 
-use super::figures::{Figures, Start};
+use super::measurements::{Measurements, Start};
 use super::parse::{Parsed, parse_anyway, remove_empty_end, without_place};
 use super::session::Session;
 use super::{Action, Block, ConsoleCommand, Goal, Measure, Mistake, Question, Section};
@@ -36,7 +36,7 @@ pub fn run(text: &str, exists: &dyn Fn(&str) -> bool) -> Outcome {
     Outcome { mistakes, differences: outputs.iter().filter_map(Output::first_difference).collect(), text: with_outputs(text, &outputs) }
 }
 
-/// What a command of a lesson really prints.
+/// The actual output of a command in a lesson.
 struct Output<'l> {
     command: &'l ConsoleCommand,
     lines: Vec<String>,
@@ -166,8 +166,8 @@ impl<'l> Runner<'l> {
     }
 
     fn check_that_goal_is_open(&mut self, goal: &Goal, start: Start) {
-        let figures = Figures::since(self.branch_with_future(), start);
-        let is_reached = goal.conditions.iter().all(|condition| condition.holds(figures.value(condition.measure)));
+        let measurements = Measurements::since(self.branch_with_future(), start);
+        let is_reached = goal.conditions.iter().all(|condition| condition.holds(measurements.value(condition.measure)));
         if is_reached && !goal.conditions.is_empty() {
             let has_time = goal.conditions.iter().any(|condition| condition.measure == Measure::CompleteAfter);
             let message = match has_time {
@@ -179,9 +179,9 @@ impl<'l> Runner<'l> {
     }
 
     fn check_solution(&mut self, goal: &Goal, start: Start) {
-        let figures = Figures::since(self.branch_with_future(), start);
+        let measurements = Measurements::since(self.branch_with_future(), start);
         for condition in &goal.conditions {
-            let value = figures.value(condition.measure);
+            let value = measurements.value(condition.measure);
             if !condition.holds(value) {
                 self.fail(condition.line, Hint::new("the solution does not reach this: {} is {}", &[&condition.measure.name(), &value]));
             }
@@ -191,10 +191,10 @@ impl<'l> Runner<'l> {
     fn check_prediction(&mut self, question: &Question, heading: usize, start: Start) {
         let mut right = question.options.iter().filter(|option| option.is_right);
         let (Some(measure), Some(option), None) = (question.measure, right.next(), right.next()) else { return };
-        let Some(figures) = Figures::of_rollout(self.branch_with_future(), start) else {
+        let Some(measurements) = Measurements::of_rollout(self.branch_with_future(), start) else {
             return self.fail(heading, key("this section changes nothing, so there is nothing to predict"));
         };
-        let answer = figures.value(measure);
+        let answer = measurements.value(measure);
         if let Some(value) = option.value.filter(|&value| value != answer) {
             self.fail(option.line, Hint::new("{} is {}, not {}", &[&measure.name(), &answer, &value]));
         }

@@ -79,7 +79,7 @@ pub(crate) struct FailuresView {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ActiveFailure {
     pub text: String,
-    /// What to know before lifting it.
+    /// A caveat about lifting the failure.
     pub note: Option<&'static str>,
     pub failure: Failure,
 }

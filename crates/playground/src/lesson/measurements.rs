@@ -24,7 +24,7 @@ impl Start {
 
 /// The value of each measure for one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Figures {
+pub struct Measurements {
     pub most_pods: u32,
     pub most_pods_with_leaving: u32,
     pub fewest_available: u32,
@@ -32,18 +32,18 @@ pub struct Figures {
     pub complete_after: Option<Duration>,
 }
 
-impl Figures {
+impl Measurements {
     /// Measures from the first change since `start` until the rollout is complete. Returns `None` if nothing has been changed.
     ///
     /// Call `Branch::look_ahead` first: this only counts what is known of the future.
-    pub fn of_rollout(branch: &Branch, start: Start) -> Option<Figures> {
+    pub fn of_rollout(branch: &Branch, start: Start) -> Option<Measurements> {
         let changes = Changes::since(branch, start)?;
         let until = changes.complete_at.unwrap_or(changes.last + HORIZON);
         Some(count(branch.samples(), changes.first, until, changes.complete_after()))
     }
 
     /// Measures everything from `start` on, including what happens after the rollout is complete.
-    pub fn since(branch: &Branch, start: Start) -> Figures {
+    pub fn since(branch: &Branch, start: Start) -> Measurements {
         let changes = Changes::since(branch, start);
         let until = changes.as_ref().map_or(start.at, |changes| changes.last) + HORIZON;
         count(branch.samples(), start.at, until, changes.and_then(|changes| changes.complete_after()))
@@ -103,10 +103,10 @@ fn samples_from(samples: &[Rc<Sample>], from: SimTime) -> &[Rc<Sample>] {
     &samples[samples.partition_point(|sample| sample.at <= from).saturating_sub(1)..]
 }
 
-fn count(samples: &[Rc<Sample>], from: SimTime, until: SimTime, complete_after: Option<Duration>) -> Figures {
+fn count(samples: &[Rc<Sample>], from: SimTime, until: SimTime, complete_after: Option<Duration>) -> Measurements {
     let samples = || samples_from(samples, from).iter().take_while(|sample| sample.at <= until);
     let total = |sample: &Rc<Sample>, count: fn(&DeploymentSample) -> u32| sample.deployments.iter().map(count).sum::<u32>();
-    Figures {
+    Measurements {
         most_pods: samples().map(|sample| total(sample, |d| d.pods)).max().unwrap_or(0),
         most_pods_with_leaving: samples().map(|sample| total(sample, |d| d.pods + d.terminating)).max().unwrap_or(0),
         fewest_available: samples().map(|sample| total(sample, |d| d.available)).min().unwrap_or(0),
