@@ -80,8 +80,10 @@ impl Engine {
         }
     }
 
-    /// Moves to the last known change, or further if more was played. Returns a message if the experiment is there already.
-    pub(crate) fn travel_to_end(&mut self) -> Option<String> {
+    /// Computes the future while `go_on` returns true, and moves to the last known change, or further if more was played. Returns a message
+    /// if the experiment is there already.
+    pub(crate) fn travel_to_end(&mut self, go_on: &mut dyn FnMut() -> bool) -> Option<String> {
+        self.experiment.branch_mut().look_ahead(go_on);
         if self.is_at_end() {
             let message = self.rest_message();
             return Some(message.unwrap_or_else(|| tf("More than {} is not known yet.", &[&clock(self.branch().now())])));

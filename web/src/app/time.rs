@@ -26,6 +26,8 @@ const PAGE_EVERY_MS: f64 = 340.0;
 /// How long the engine may run in one frame, in milliseconds; at the highest speed nothing else matters.
 const SLICE_MS: f64 = 8.0;
 const LONG_SLICE_MS: f64 = 14.0;
+/// How long a jump to the end may wait for the future, in milliseconds.
+const TO_END_MS: f64 = 200.0;
 /// How long folded time takes to play at least, in milliseconds.
 const FOLD_MS: f64 = 1_000.0;
 /// A late frame, in milliseconds, does not make time jump further than this.
@@ -110,7 +112,10 @@ impl App {
             TimeAction::NextEvent => self.travel(Branch::next_event),
             TimeAction::PreviousEvent => self.travel(Branch::previous_event),
             TimeAction::ToStart => self.travel(to_start),
-            TimeAction::ToEnd => self.travel_with(Engine::travel_to_end),
+            TimeAction::ToEnd => {
+                let start = now();
+                self.travel_with(|engine| engine.travel_to_end(&mut || now() - start < TO_END_MS));
+            }
             TimeAction::GoTo(moment) => self.travel(|branch| {
                 branch.go_to(moment);
                 Moved::There
