@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { DESKTOP, PHONE, WINDOWS, axe, newContext, openPage, setUp } from "./harness.mjs";
+import { DEVICES, setClocks } from "./clocks.mjs";
+import { DESKTOP, PHONE, WINDOWS, axe, moveToEnd, newContext, openPage, setUp } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const visit = (t, size = DESKTOP, options = {}) => openPage(t, site, { ...size, ...options, isFirstVisit: true });
@@ -44,16 +45,20 @@ for (const [name, size] of Object.entries({ ...WINDOWS, "1280x720": { width: 128
   });
 }
 
-test("a first visit plays before the second part of the module has come", { skip: process.env.STALE_PROFILE }, async (t) => {
-  const context = await newContext(t, site);
-  await context.route("**/rollscope_rest-*", (route) => route.abort());
-  const page = await visit(t, DESKTOP, { context });
-  await play(page);
-  await page.getByRole("button", { name: "Pause" }).waitFor();
-  await play(page);
-  await page.keyboard.press("End");
-  assert.match(await page.locator(".next-line").innerText(), /Complete after 53 s\./);
-});
+for (const [device, tick] of Object.entries(DEVICES)) {
+  test(`a first visit plays without the second part of the module, on a ${device} device`, { skip: process.env.STALE_PROFILE }, async (t) => {
+    const context = await newContext(t, site);
+    await context.addInitScript(setClocks, tick);
+    await context.route("**/rollscope_rest-*", (route) => route.abort());
+    const page = await visit(t, DESKTOP, { context });
+    await play(page);
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    await play(page);
+    await moveToEnd(page);
+    assert.match(await page.locator(".next-line").innerText(), /Complete after 53 s\./);
+    assert.deepEqual(page.problems.filter((problem) => problem.startsWith("exception")), []);
+  });
+}
 
 test("the start, where nothing has been applied yet, has a Play button, too", async (t) => {
   const page = await visit(t);

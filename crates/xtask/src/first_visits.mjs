@@ -2,14 +2,17 @@
 // no visit has called, as JSON: the name of each module and a list.
 import { createRequire } from "node:module";
 
+import { DEVICES, setClocks } from "../../../tests/browser/clocks.mjs";
 import { serveFolder } from "../../../tests/browser/server.mjs";
 
 const { chromium } = createRequire(new URL("../../../web/package.json", import.meta.url))("playwright-core");
 const NOTE = "called:";
+const EVENTS = 10;
 const VISITORS = [
   { viewport: { width: 1440, height: 900 } },
   { viewport: { width: 1440, height: 900 }, reducedMotion: "reduce", colorScheme: "dark" },
   { viewport: { width: 390, height: 844 } },
+  ...Object.values(DEVICES).map((tick) => ({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce", tick })),
 ];
 
 /** Keeps the instance of the module, whose exports have the notes. */
@@ -30,6 +33,9 @@ async function playPage(page, url) {
   await page.getByRole("button", { name: "Play" }).first().click();
   for (const key of ["Space", "ArrowRight", "ArrowLeft", "Space"]) await page.keyboard.press(key);
   await page.waitForTimeout(3_000);
+  // Visitors can pause at any event.
+  for (let event = 0; event < EVENTS; event += 1) await page.keyboard.press("ArrowRight");
+  await page.waitForFunction(() => !document.querySelector(".time .forecast").textContent.startsWith("Looking ahead"));
   await page.keyboard.press("End");
   await page.locator(".next-line", { hasText: "Complete after" }).waitFor();
 }
@@ -45,8 +51,9 @@ const site = await serveFolder(process.argv[2]);
 const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox", "--disable-gpu"] });
 const lists = {};
 for (const [name, play] of [["rollscope", playPage], ["rollscope_embed", playFigure]]) {
-  for (const visitor of VISITORS) {
+  for (const { tick, ...visitor } of VISITORS) {
     const context = await browser.newContext(visitor);
+    if (tick !== undefined) await context.addInitScript(setClocks, tick);
     await context.addInitScript(keepInstance);
     const page = await context.newPage();
     await play(page, site.url);

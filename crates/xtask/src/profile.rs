@@ -25,6 +25,9 @@ use crate::wasm_std;
 const CALLED: &str = "called:";
 /// The file with the version of the compiler that the profiles were recorded with.
 const COMPILER: &str = "compiler";
+/// Parts of the names of functions that never wait, because no recording can tell whether a visit calls them. A hash table compares keys
+/// only if their hashes collide, a comparison of two views stops at the first difference, and Yew drops a render that a newer one overtakes.
+const CALLED_BY_CHANCE: [&str; 3] = ["hashbrown::raw", " as core::cmp::PartialEq", "lifecycle::RenderRunner"];
 
 /// Plays a first visit in Chromium, and writes the files in `profiles`.
 pub(crate) fn record(project: &Project) -> Result<()> {
@@ -54,7 +57,7 @@ pub(crate) fn path(project: &Project, module: &str) -> PathBuf {
 /// Returns whether the function of this name can wait, according to the text of a profile.
 pub(crate) fn can_wait(profile: &str) -> impl Fn(&str) -> bool {
     let hashes: HashSet<String> = profile.lines().map(str::to_owned).collect();
-    move |name| hashes.contains(&hash(name))
+    move |name| hashes.contains(&hash(name)) && !CALLED_BY_CHANCE.iter().any(|part| demangle(name).contains(part))
 }
 
 /// Makes each function note in an exported global that it was called. Functions with equal names share one.
@@ -75,9 +78,13 @@ pub(crate) fn add_notes(wasm: &[u8]) -> Result<Vec<u8>> {
     Ok(module.emit_wasm())
 }
 
-/// Returns a hash of the readable name, which is the same for each compilation.
+/// Returns the readable name, which is the same for each compilation.
+fn demangle(name: &str) -> String {
+    format!("{:#}", rustc_demangle::demangle(name))
+}
+
 fn hash(name: &str) -> String {
     let mut hasher = FnvHasher::default();
-    hasher.write(format!("{:#}", rustc_demangle::demangle(name)).as_bytes());
+    hasher.write(demangle(name).as_bytes());
     format!("{:08x}", hasher.finish() >> 32)
 }

@@ -97,6 +97,7 @@ pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compil
         .text(&node::package_version(project, "binaryen")?)
         .text(&WASM_OPT_FLAGS.join(" "))
         .text(include_str!("split.rs"))
+        .text(include_str!("profile.rs"))
         .text(&waiting)
         .file(compiled)?;
     stamp::once(&folder, &inputs, || {
