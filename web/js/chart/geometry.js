@@ -136,16 +136,14 @@ export function widestPart(u, data, stretch) {
 /** Finds room for a word in a band: the middle of the longest stretch that is high enough. */
 export function findRoom(u, data, layer, width, height) {
   let best = null;
-  let run = null;
   const x = (place) => u.valToPos(place, "x", true);
-  const thick = (row) => u.valToPos(layer.low[row], "y", true) - u.valToPos(layer.top[row], "y", true);
-  for (let row = 0; row < data.places.length && data.places[row] < END; row += 1) {
-    if (thick(row) < height) {
-      run = null;
-      continue;
-    }
-    run ??= { from: x(data.places[row]), row };
-    const { from, to } = widestPart(u, data, { from: run.from, to: x(endOf(data, row)) });
+  const podHeight = u.valToPos(0, "y", true) - u.valToPos(1, "y", true);
+  const fits = (row) => data.places[row] < END && (layer.top[row] - layer.low[row]) * podHeight >= height;
+  for (let row = 0; row < data.places.length; row += 1) {
+    if (!fits(row)) continue;
+    const first = row;
+    while (fits(row + 1)) row += 1;
+    const { from, to } = widestPart(u, data, { from: x(data.places[first]), to: x(endOf(data, row)) });
     if (to - from > width && to - from > (best?.length ?? 0)) best = { length: to - from, from };
   }
   if (!best) return null;

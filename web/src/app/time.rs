@@ -23,9 +23,8 @@ pub(crate) const FASTEST: i32 = 7;
 const FASTEST_WITH_FULL_FRAMES: i32 = 2;
 /// How often the whole page is drawn at higher speeds, in milliseconds.
 const PAGE_EVERY_MS: f64 = 340.0;
-/// How long the engine may run in one frame, in milliseconds; at the highest speed nothing else matters.
+/// How long the engine may run in one frame, in milliseconds. Its last step may take much longer: one sync creates up to 500 Pods.
 const SLICE_MS: f64 = 8.0;
-const LONG_SLICE_MS: f64 = 14.0;
 /// How long a jump to the end may wait for the future, in milliseconds.
 const TO_END_MS: f64 = 200.0;
 /// How long folded time takes to play at least, in milliseconds.
@@ -191,7 +190,7 @@ impl App {
         self.time.playing = Some(if dom::prefers_reduced_motion() {
             Frames::every(EVENT_MS, ctx.link().callback(|_| Message::NextEvent))
         } else {
-            Frames::after_each(ctx.link().callback(Message::Frame))
+            Frames::start(ctx.link().callback(Message::Frame))
         });
     }
 
@@ -236,9 +235,9 @@ impl App {
     /// Runs the engine for as much virtual time as fits the speed, then computes the future in the rest of the slice.
     fn run_engine(&mut self, milliseconds: f64) {
         let start = now();
+        let go_on = &mut || now() - start < SLICE_MS;
         if self.time.speed == FASTEST {
-            self.engine.play_to_the_end(&mut || now() - start < LONG_SLICE_MS);
-            self.engine.compute_ahead(&mut || now() - start < LONG_SLICE_MS);
+            self.engine.play_to_the_end(go_on);
         } else {
             let speed = 2_f64.powi(self.time.speed);
             let milliseconds = milliseconds.min(MAX_FRAME_MS);
@@ -249,9 +248,9 @@ impl App {
                     (milliseconds * speed.max(fold.length() as f64 / FOLD_MS)).min(left as f64)
                 }
             };
-            self.engine.play(Duration::from_secs_f64(virtual_ms / 1_000.0), &mut || now() - start < SLICE_MS);
-            self.engine.compute_ahead(&mut || now() - start < SLICE_MS);
+            self.engine.play(Duration::from_secs_f64(virtual_ms / 1_000.0), go_on);
         }
+        self.engine.compute_ahead(go_on);
     }
 
     /// Plays one event, with reduced motion.

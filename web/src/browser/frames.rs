@@ -1,4 +1,4 @@
-//! Callbacks before or after each frame, at intervals, and once after a while.
+//! Callbacks for each frame, at intervals, and once after a while.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,7 +16,6 @@ pub(crate) struct Frames {
 struct Control {
     is_stopped: Cell<bool>,
     rest_ms: Cell<i32>,
-    is_after_frame: bool,
 }
 
 impl Drop for Frames {
@@ -33,16 +32,11 @@ pub(crate) fn now() -> f64 {
 }
 
 impl Frames {
-    /// Calls `each` before each frame with the milliseconds since the last call. A hidden page has no frames.
+    /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
+    ///
+    /// Each call is a task of its own, so its work does not add to that of layout and painting.
     pub(crate) fn start(each: Callback<f64>) -> Frames {
         let control = Rc::<Control>::default();
-        request_frame(control.clone(), now(), each);
-        Frames { control }
-    }
-
-    /// Like `start`, but calls `each` after the frame, in a task of its own. Its work then does not add to that of layout and painting.
-    pub(crate) fn after_each(each: Callback<f64>) -> Frames {
-        let control = Rc::new(Control { is_after_frame: true, ..Control::default() });
         request_frame(control.clone(), now(), each);
         Frames { control }
     }
@@ -62,7 +56,7 @@ impl Frames {
 
 fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
     // After a rest there is little to do, and drawing it late would cost a second frame.
-    let is_after_frame = control.is_after_frame && control.rest_ms.get() == 0;
+    let is_after_frame = control.rest_ms.get() == 0;
     let call = move || {
         if control.is_stopped.get() {
             return;

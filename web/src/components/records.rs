@@ -51,7 +51,7 @@ fn use_row_count(all: usize, is_fast: bool) -> usize {
         if is_fast || !has_more {
             limit.set(if is_fast { ROWS_WHILE_FAST } else { usize::MAX });
         }
-        let growing = (has_more && !is_fast).then(|| Frames::after_each(Callback::from(move |_| limit.set(count + ROWS_PER_FRAME))));
+        let growing = (has_more && !is_fast).then(|| Frames::start(Callback::from(move |_| limit.set(count + ROWS_PER_FRAME))));
         move || drop(growing)
     });
     count

@@ -30,7 +30,7 @@ impl Component for Staggered {
     fn changed(&mut self, ctx: &Context<Staggered>, old: &StaggeredProps) -> bool {
         // The update that stops time changes as much as those before it.
         if ctx.props().is_fast || old.is_fast {
-            self.waiting.get_or_insert_with(|| Frames::after_each(ctx.link().callback(drop)));
+            self.waiting.get_or_insert_with(|| Frames::start(ctx.link().callback(drop)));
         }
         self.waiting.is_none()
     }
