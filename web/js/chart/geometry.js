@@ -3,6 +3,16 @@
 /** The place at which the time axis ends. */
 export const END = 100;
 
+/** Returns functions that convert a place and a number of Pods to pixels. `valToPos` is too slow to call for each row. */
+function scales(u) {
+  const linear = (axis) => {
+    const zero = u.valToPos(0, axis, true);
+    const unit = u.valToPos(1, axis, true) - zero;
+    return (value) => zero + value * unit;
+  };
+  return { x: linear("x"), y: linear("y") };
+}
+
 /** The last row that begins at `place` or earlier. */
 export function rowAt(places, place) {
   let from = 0;
@@ -20,7 +30,7 @@ const endOf = (data, row) => (row + 1 < data.places.length ? Math.min(data.place
 
 /** The stretches in which a column keeps its value, in pixels. */
 export function levels(u, data, column) {
-  const x = (place) => u.valToPos(place, "x", true);
+  const { x } = scales(u);
   const found = [];
   let last = null;
   for (let row = 0; row < data.places.length && data.places[row] < END; row += 1) {
@@ -34,17 +44,17 @@ export function levels(u, data, column) {
 
 /** Converts a column to a path with at most one step per pixel. The lowest and the highest value of each pixel are kept. */
 export function steps(u, data, column) {
+  const { x, y } = scales(u);
   const path = new Path2D();
   let last = null;
   let pending = null;
   const flush = () => {
     if (!pending) return;
-    const { x, low, high, value } = pending;
-    const y = (figure) => u.valToPos(figure, "y", true);
-    if (last === null) path.moveTo(x, y(value));
-    else path.lineTo(x, y(last));
-    for (const figure of [low, high]) if (figure !== value && figure !== last) path.lineTo(x, y(figure));
-    path.lineTo(x, y(value));
+    const { pixel, low, high, value } = pending;
+    if (last === null) path.moveTo(pixel, y(value));
+    else path.lineTo(pixel, y(last));
+    for (const figure of [low, high]) if (figure !== value && figure !== last) path.lineTo(pixel, y(figure));
+    path.lineTo(pixel, y(value));
     last = value;
     pending = null;
   };
@@ -52,24 +62,26 @@ export function steps(u, data, column) {
     const value = column[row];
     if (value < 0) {
       flush();
-      if (last !== null) path.lineTo(u.valToPos(data.places[row], "x", true), u.valToPos(last, "y", true));
+      if (last !== null) path.lineTo(x(data.places[row]), y(last));
       last = null;
       continue;
     }
-    const x = Math.round(u.valToPos(data.places[row], "x", true));
-    if (pending && pending.x !== x) flush();
-    pending = pending ? { x, low: Math.min(pending.low, value), high: Math.max(pending.high, value), value } : { x, low: value, high: value, value };
+    const pixel = Math.round(x(data.places[row]));
+    if (pending && pending.pixel !== pixel) flush();
+    pending ??= { pixel, low: value, high: value, value };
+    pending.low = Math.min(pending.low, value);
+    pending.high = Math.max(pending.high, value);
+    pending.value = value;
   }
   flush();
-  if (last !== null) path.lineTo(u.valToPos(END, "x", true), u.valToPos(last, "y", true));
+  if (last !== null) path.lineTo(x(END), y(last));
   return path;
 }
 
 /** Draws the area between two stacked columns, and its upper edge. */
 export function area(u, data, low, top) {
   const [fill, edge] = [new Path2D(), new Path2D()];
-  const x = (place) => u.valToPos(place, "x", true);
-  const y = (figure) => u.valToPos(figure, "y", true);
+  const { x, y } = scales(u);
   let row = 0;
   while (row < top.length && data.places[row] < END) {
     if (top[row] === low[row]) {
@@ -136,8 +148,8 @@ export function widestPart(u, data, stretch) {
 /** Finds room for a word in a band: the middle of the longest stretch that is high enough. */
 export function findRoom(u, data, layer, width, height) {
   let best = null;
-  const x = (place) => u.valToPos(place, "x", true);
-  const podHeight = u.valToPos(0, "y", true) - u.valToPos(1, "y", true);
+  const { x, y } = scales(u);
+  const podHeight = y(0) - y(1);
   const fits = (row) => data.places[row] < END && (layer.top[row] - layer.low[row]) * podHeight >= height;
   for (let row = 0; row < data.places.length; row += 1) {
     if (!fits(row)) continue;
@@ -149,6 +161,5 @@ export function findRoom(u, data, layer, width, height) {
   if (!best) return null;
   const centre = best.from + best.length / 2;
   const row = rowAt(data.places, u.posToVal(centre, "x", true));
-  const y = (u.valToPos(layer.low[row], "y", true) + u.valToPos(layer.top[row], "y", true)) / 2;
-  return { x: centre, y, row };
+  return { x: centre, y: y((layer.low[row] + layer.top[row]) / 2), row };
 }
