@@ -160,8 +160,10 @@ fn browser(project: &Project, Browsers { chromium, firefox }: Browsers) -> Resul
 fn write_shards(project: &Project) -> Result<Vec<PathBuf>> {
     let mut specs = files::with_extension(&project.root().join("tests/browser"), "mjs")?;
     specs.retain(|path| path.to_string_lossy().ends_with(".spec.mjs"));
-    // Tests spend some of their time waiting, so there is one more shard than there are processors.
-    let count = (thread::available_parallelism().map_or(1, usize::from) + 1).min(specs.len());
+    // Deal the files out by size, so that the shards finish at about the same time.
+    specs.sort_by_key(|path| path.metadata().map_or(0, |metadata| metadata.len()));
+    // Tests spend some of their time waiting, so there are more shards than processors.
+    let count = (thread::available_parallelism().map_or(1, usize::from) + 2).min(specs.len());
     let folder = project.work("shards");
     files::recreate_folder(&folder)?;
     let write = |shard: usize| {
