@@ -3,6 +3,7 @@
 import { createRequire } from "node:module";
 
 import { DEVICES, setClocks } from "../../../tests/browser/clocks.mjs";
+import { moveToEnd } from "../../../tests/browser/harness.mjs";
 import { serveFolder } from "../../../tests/browser/server.mjs";
 
 const { chromium } = createRequire(new URL("../../../web/package.json", import.meta.url))("playwright-core");
@@ -35,8 +36,7 @@ async function playPage(page, url) {
   await page.waitForTimeout(3_000);
   // Visitors can pause at any event.
   for (let event = 0; event < EVENTS; event += 1) await page.keyboard.press("ArrowRight");
-  await page.waitForFunction(() => !document.querySelector(".time .forecast").textContent.startsWith("Looking ahead"));
-  await page.keyboard.press("End");
+  await moveToEnd(page);
   await page.locator(".next-line", { hasText: "Complete after" }).waitFor();
 }
 

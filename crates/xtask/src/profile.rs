@@ -57,7 +57,10 @@ pub(crate) fn path(project: &Project, module: &str) -> PathBuf {
 /// Returns whether the function of this name can wait, according to the text of a profile.
 pub(crate) fn can_wait(profile: &str) -> impl Fn(&str) -> bool {
     let hashes: HashSet<String> = profile.lines().map(str::to_owned).collect();
-    move |name| hashes.contains(&hash(name)) && !CALLED_BY_CHANCE.iter().any(|part| demangle(name).contains(part))
+    move |name| {
+        let name = demangle(name);
+        hashes.contains(&hash(&name)) && !CALLED_BY_CHANCE.iter().any(|part| name.contains(part))
+    }
 }
 
 /// Makes each function note in an exported global that it was called. Functions with equal names share one.
@@ -66,7 +69,7 @@ pub(crate) fn add_notes(wasm: &[u8]) -> Result<Vec<u8>> {
     let functions: Vec<_> = module.funcs.iter_local().map(|(id, _)| id).collect();
     let mut notes = BTreeMap::new();
     for id in functions {
-        let hash = hash(module.funcs.get(id).name.as_deref().unwrap_or_default());
+        let hash = hash(&demangle(module.funcs.get(id).name.as_deref().unwrap_or_default()));
         let global = *notes.entry(hash).or_insert_with_key(|hash| {
             let global = module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
             module.exports.add(&format!("{CALLED}{hash}"), global);
@@ -79,12 +82,12 @@ pub(crate) fn add_notes(wasm: &[u8]) -> Result<Vec<u8>> {
 }
 
 /// Returns the readable name, which is the same for each compilation.
-fn demangle(name: &str) -> String {
+pub(crate) fn demangle(name: &str) -> String {
     format!("{:#}", rustc_demangle::demangle(name))
 }
 
 fn hash(name: &str) -> String {
     let mut hasher = FnvHasher::default();
-    hasher.write(demangle(name).as_bytes());
+    hasher.write(name.as_bytes());
     format!("{:08x}", hasher.finish() >> 32)
 }

@@ -11,6 +11,7 @@ use crate::bundle;
 use crate::dist;
 use crate::files;
 use crate::page_build::test_dist;
+use crate::profile::demangle;
 use crate::project::Project;
 use crate::wasm::{self, Profile};
 
@@ -138,7 +139,7 @@ fn code_by_crate(module: &[u8]) -> Result<BTreeMap<String, Code>> {
 
 /// Returns the first crate in the name of a function: `alloc` for `<alloc::vec::Vec<T> as core::clone::Clone>::clone`.
 fn crate_of(function: &str) -> String {
-    let name = format!("{:#}", rustc_demangle::demangle(function));
+    let name = demangle(function);
     let path = name.split("::").next().unwrap_or_default();
     let start = path.rfind(|c: char| !c.is_alphanumeric() && c != '_').map_or(0, |index| index + 1);
     if name.contains("::") && start < path.len() { path[start..].to_owned() } else { "other".to_owned() }
