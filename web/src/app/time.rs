@@ -2,7 +2,7 @@
 
 use super::{App, Message, Panel, Redraw};
 use crate::browser::dom;
-use crate::browser::frames::{Frames, now};
+use crate::browser::frames::{Frames, now, time_limit};
 use crate::engine::Engine;
 use crate::engine::page::timeline::planned_label;
 use crate::words::{t, tf};
@@ -111,10 +111,7 @@ impl App {
             TimeAction::NextEvent => self.travel(Branch::next_event),
             TimeAction::PreviousEvent => self.travel(Branch::previous_event),
             TimeAction::ToStart => self.travel(to_start),
-            TimeAction::ToEnd => {
-                let start = now();
-                self.travel_with(|engine| engine.travel_to_end(&mut || now() - start < TO_END_MS));
-            }
+            TimeAction::ToEnd => self.travel_with(|engine| engine.travel_to_end(&mut time_limit(TO_END_MS))),
             TimeAction::GoTo(moment) => self.travel(|branch| {
                 branch.go_to(moment);
                 Moved::There
@@ -234,8 +231,7 @@ impl App {
 
     /// Runs the engine for as much virtual time as fits the speed, then computes the future in the rest of the slice.
     fn run_engine(&mut self, milliseconds: f64) {
-        let start = now();
-        let go_on = &mut || now() - start < SLICE_MS;
+        let go_on = &mut time_limit(SLICE_MS);
         if self.time.speed == FASTEST {
             self.engine.play_to_the_end(go_on);
         } else {
@@ -276,8 +272,7 @@ impl App {
     }
 
     pub(super) fn compute_ahead(&mut self) -> Redraw {
-        let start = now();
-        if !self.time.is_playing() && self.engine.compute_ahead(&mut || now() - start < SLICE_MS) {
+        if !self.time.is_playing() && self.engine.compute_ahead(&mut time_limit(SLICE_MS)) {
             self.time.idle = None;
         }
         Redraw::IfChanged

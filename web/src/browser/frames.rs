@@ -31,6 +31,12 @@ pub(crate) fn now() -> f64 {
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }
 
+/// Returns a `go_on` function for the engine, which is true for the next `milliseconds`.
+pub(crate) fn time_limit(milliseconds: f64) -> impl FnMut() -> bool {
+    let end = now() + milliseconds;
+    move || now() < end
+}
+
 impl Frames {
     /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
     ///

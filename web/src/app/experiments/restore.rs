@@ -6,7 +6,7 @@ use super::storage::ExperimentStorage;
 use super::{ExperimentsState, scenario_error, shown_name};
 use crate::app::lesson::open::is_lesson;
 use crate::app::{App, Message, Notice};
-use crate::browser::frames::{Frames, now};
+use crate::browser::frames::{Frames, time_limit};
 use crate::browser::{address, clock};
 use crate::words::language;
 use rollscope_playground::experiment::{Experiment, Restoring};
@@ -115,8 +115,7 @@ impl App {
 
     /// Plays an experiment and shows it, at once or after some frames.
     pub(super) fn replay(&mut self, ctx: &Context<App>, mut restoring: Restoring, source: Source) {
-        let start = now();
-        if restoring.run(&mut || now() - start < AT_ONCE_MS) {
+        if restoring.run(&mut time_limit(AT_ONCE_MS)) {
             self.show_replayed(restoring.finish(), source);
         } else {
             let frames = Frames::start(ctx.link().callback(|_| Message::Restore));
@@ -127,8 +126,7 @@ impl App {
     /// Restores a further slice.
     pub(in crate::app) fn restore_slice(&mut self) {
         let Some(mut restore) = self.experiments.restore.take() else { return };
-        let start = now();
-        if restore.restoring.run(&mut || now() - start < SLICE_MS) {
+        if restore.restoring.run(&mut time_limit(SLICE_MS)) {
             // A progress bar has taken the place of the page.
             self.manifest.editor.unmount();
             self.show_replayed(restore.restoring.finish(), restore.source);
