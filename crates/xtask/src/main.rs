@@ -22,6 +22,7 @@ mod hosts;
 mod licenses;
 mod lint;
 mod live;
+mod memcmp;
 mod node;
 mod offline;
 mod page;

@@ -10,6 +10,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::command;
 use crate::files;
+use crate::memcmp;
 use crate::node;
 use crate::profile;
 use crate::project::Project;
@@ -96,6 +97,7 @@ pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compil
         .text(include_str!("../Cargo.toml"))
         .text(&node::package_version(project, "binaryen")?)
         .text(&WASM_OPT_FLAGS.join(" "))
+        .text(include_str!("memcmp.rs"))
         .text(include_str!("split.rs"))
         .text(include_str!("profile.rs"))
         .text(&waiting)
@@ -137,7 +139,7 @@ fn wasm_file(messages: &str) -> Option<PathBuf> {
 }
 
 fn bind(module: Module, compiled: &Path, folder: &Path, profile: Profile) -> Result<()> {
-    Bindgen::new()
+    let mut output = Bindgen::new()
         .input_path(compiled)
         .out_name(module.name)
         .web(true)?
@@ -145,8 +147,10 @@ fn bind(module: Module, compiled: &Path, folder: &Path, profile: Profile) -> Res
         // The bundler renames the module, and boot.js passes the new name.
         .omit_default_module_path(true)
         .demangle(profile == Profile::Dev)
-        .generate(folder)
-        .context("wasm-bindgen failed; are `wasm-bindgen` and `wasm-bindgen-cli-support` of one version in Cargo.lock?")
+        .generate_output()
+        .context("wasm-bindgen failed; are `wasm-bindgen` and `wasm-bindgen-cli-support` of one version in Cargo.lock?")?;
+    memcmp::skip_equal_words(output.wasm_mut())?;
+    output.emit(folder)
 }
 
 /// Writes the module in its two parts. Without a list of functions that can wait, the second one is empty.
