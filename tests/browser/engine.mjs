@@ -7,12 +7,12 @@ import { setUp } from "./harness.mjs";
 
 const [folder, ...sizes] = process.argv.slice(2);
 /** As in the native program. */
-const PODS_IN_ALL = 20_000;
+const REPETITIONS = { podsInAll: 20_000, podsPerBatch: 100 };
 const [begin, undo] = [[], []];
 const site = setUp({ before: (start) => begin.push(start), after: (stop) => undo.push(stop) });
 
 /** Runs in the page. */
-async function measure({ sizes, podsInAll }) {
+async function measure({ sizes, podsInAll, podsPerBatch }) {
   const module = await import("./rollscope_bench.js");
   await module.default({ module_or_path: "./rollscope_bench_bg.wasm" });
   const time = (work) => {
@@ -22,11 +22,13 @@ async function measure({ sizes, podsInAll }) {
   };
   const history = new module.History();
   const results = [{ goTo: Array.from({ length: 1_000 }, (_, number) => time(() => history.goTo(number))) }];
+  history.free();
   for (const pods of sizes) {
     for (const [index, ready] of module.readinessNames().entries()) {
-      const repetitions = Math.min(Math.max(Math.floor(podsInAll / pods), 1), 20);
-      const times = Array.from({ length: repetitions }, () => time(() => module.rollOut(pods, index)));
-      results.push({ pods, ready, milliseconds: Math.min(...times) });
+      const batch = Math.ceil(podsPerBatch / pods);
+      const runBatch = () => Array.from({ length: batch }, () => module.rollOut(pods, index));
+      const times = Array.from({ length: Math.ceil(podsInAll / (pods * batch)) }, () => time(runBatch));
+      results.push({ pods, ready, milliseconds: Math.min(...times) / batch });
     }
   }
   return results;
@@ -38,7 +40,7 @@ for (const start of begin) await start();
 try {
   const page = await site.browser.newPage();
   await page.goto(site.url);
-  for (const result of await page.evaluate(measure, { sizes: sizes.map(Number), podsInAll: PODS_IN_ALL })) console.log(JSON.stringify(result));
+  for (const result of await page.evaluate(measure, { sizes: sizes.map(Number), ...REPETITIONS })) console.log(JSON.stringify(result));
 } finally {
   for (const stop of undo) await stop();
 }

@@ -8,10 +8,12 @@ use serde_json::{Value, json};
 
 /// Small rollouts are repeated until they have created this many Pods, and the fastest one counts.
 const PODS_IN_ALL: u32 = 20_000;
+/// Smaller rollouts are timed in batches, because the browser's clock has a resolution of 0.1 ms.
+const PODS_PER_BATCH: u32 = 100;
 
 fn main() {
     println!("{}", measure_history());
-    for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()) {
+    for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()).filter(|&pods| pods > 0) {
         for readiness in Readiness::ALL {
             println!("{}", measure_rollout(pods, readiness));
         }
@@ -21,12 +23,13 @@ fn main() {
 fn measure_rollout(pods: u32, readiness: Readiness) -> Value {
     let mut writes = 0;
     let memory = allocation_counter::measure(|| writes = roll_out(pods, readiness));
-    let repetitions = (PODS_IN_ALL / pods.max(1)).clamp(1, 20);
-    let milliseconds = (0..repetitions).map(|_| {
-        milliseconds(|| {
+    let batch = PODS_PER_BATCH.div_ceil(pods);
+    let run_batch = || {
+        for _ in 0..batch {
             roll_out(pods, readiness);
-        })
-    });
+        }
+    };
+    let milliseconds = (0..PODS_IN_ALL.div_ceil(pods * batch)).map(|_| milliseconds(run_batch) / f64::from(batch));
     json!({
         "pods": pods,
         "ready": readiness.name(),
