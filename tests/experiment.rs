@@ -90,6 +90,29 @@ fn a_moment_has_the_same_state_whenever_it_is_reached() {
 }
 
 #[test]
+fn playing_a_known_future_skips_steps_and_reaches_the_same_states() {
+    let mut experiment = Experiment::new(ClusterConfig::default());
+    experiment.apply(Command::Apply(MANIFEST.replace("replicas: 5", "replicas: 200").into()));
+    experiment.apply(kubectl("kubectl set image deployment/web web=web:2"));
+    let play = |looks_ahead: bool| {
+        let mut branch = experiment.branch().clone();
+        branch.look_ahead(&mut || looks_ahead);
+        let (mut steps, mut states) = (0, Vec::new());
+        for at in 0..30 {
+            branch.advance(seconds(at), &mut || {
+                steps += 1;
+                true
+            });
+            states.push((branch.now(), branch.moment(), branch.cluster().fingerprint()));
+        }
+        (steps, states)
+    };
+    let ((all_steps, expected), (steps, states)) = (play(false), play(true));
+    assert_eq!(states, expected);
+    assert!(steps < all_steps, "all {all_steps} steps were replayed");
+}
+
+#[test]
 fn stepping_back_undoes_one_step_forward() {
     let mut experiment = played();
     let branch = experiment.branch_mut();

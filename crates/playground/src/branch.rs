@@ -285,6 +285,7 @@ impl Branch {
 
     /// Advances the clock to `until`. Calls `go_on` before each step, and returns `false` as soon as that returns `false`.
     pub fn advance(&mut self, until: SimTime, go_on: &mut dyn FnMut() -> bool) -> bool {
+        self.history.skip_ahead(&mut self.shown, until);
         let mut arrived = false;
         while !arrived && go_on() {
             arrived = !self.follow(until);
@@ -300,9 +301,8 @@ impl Branch {
     /// Moves to a time, forward or back.
     pub fn seek(&mut self, time: SimTime) {
         self.remember_playing();
-        let keyframe = self.history.keyframe_at(time);
-        if time < self.now() || keyframe.steps > self.shown.steps {
-            self.shown = keyframe.clone();
+        if time < self.now() {
+            self.shown = self.history.keyframe_at(time).clone();
         }
         self.advance(time, &mut || true);
     }

@@ -134,6 +134,14 @@ impl History {
         self.last_keyframe(|keyframe| keyframe.cluster.now() <= time)
     }
 
+    /// Moves a simulation forward to the last keyframe at or before a time, unless replaying the steps in between is little work.
+    pub(crate) fn skip_ahead(&self, simulation: &mut Simulation, time: SimTime) {
+        let keyframe = self.keyframe_at(time);
+        if work(keyframe) >= work(simulation) + MIN_KEYFRAME_DISTANCE {
+            *simulation = keyframe.clone();
+        }
+    }
+
     /// Returns the last keyframe at or before a moment.
     pub(crate) fn keyframe_before(&self, moment: Moment) -> &Simulation {
         self.last_keyframe(|keyframe| keyframe.steps <= moment.steps && keyframe.done.len() <= moment.inputs)
