@@ -42,6 +42,35 @@ test("the timeline shows exact numbers under the pointer, and dragging moves in 
   assert.deepEqual(page.problems, []);
 });
 
+test("the chart adds and removes the area of a ReplicaSet", async (t) => {
+  const page = await applied(t);
+  // The first ReplicaSet is green, the second one ochre. The grid is grey.
+  const hasAreas = (expected) =>
+    page.waitForFunction((expected) => {
+      const canvas = document.querySelector(".uplot canvas");
+      if (!canvas) return false;
+      // Chromium warns if the same canvas is read twice.
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
+      copy.drawImage(canvas, 0, 0);
+      const pixels = copy.getImageData(0, 0, canvas.width, canvas.height).data;
+      const found = new Set();
+      for (let at = 0; at < pixels.length; at += 4) {
+        const [red, green] = [pixels[at], pixels[at + 1]];
+        if (pixels[at + 3] === 255 && Math.abs(red - green) > 20) found.add(red > green ? "ochre" : "green");
+      }
+      return String([...found].sort()) === String(expected);
+    }, expected);
+  await run(page, "kubectl create deployment other --image=nginx:1.7.9");
+  await page.locator(".chooser").selectOption("default/other");
+  await slider(page).press("End");
+  await hasAreas(["green"]);
+  await run(page, "kubectl set image deployment/other nginx=nginx:1.9.1");
+  await hasAreas(["green", "ochre"]);
+  await run(page, "kubectl delete deployment other");
+  await hasAreas(["green"]);
+  assert.deepEqual(page.problems, []);
+});
+
 test("keys of the slider move by one or ten seconds, and to its ends", async (t) => {
   const page = await applied(t);
   await slider(page).focus();

@@ -84,12 +84,31 @@ class Chart {
   }
 
   draw(data) {
-    const same = this.data && this.data.bands.length === data.bands.length && this.data.bands.every((band, index) => band.hue === data.bands[index].hue);
     this.data = data;
     this.layers = stack(data);
     this.most = Math.max(3, data.bet?.pods ?? 0, data.pods.reduce(max, 0), data.ceiling.reduce(max, 0), data.available.reduce(max, 0));
-    if (same && this.plot) this.plot.batch(() => this.plot.setData(this.columns()));
-    else this.build();
+    // uPlot computes none for a layer without data.
+    this.edges = this.layers.map(() => new Path2D());
+    const { plot } = this;
+    if (!plot) return this.build();
+    // The first series is the time axis.
+    while (plot.series.length - 1 > this.layers.length) plot.delSeries(plot.series.length - 1);
+    while (plot.series.length - 1 < this.layers.length) plot.addSeries(this.series(plot.series.length - 1));
+    plot.batch(() => plot.setData(this.columns()));
+  }
+
+  /** Returns uPlot's options for the layer with this index. */
+  series(index) {
+    return {
+      fill: () => this.grounds[this.layers[index].hue - 1],
+      width: 0,
+      points: { show: false },
+      paths: (u) => {
+        const { fill, edge } = area(u, this.data, this.layers[index].low, this.layers[index].top);
+        this.edges[index] = edge;
+        return { fill, flags: 1 };
+      },
+    };
   }
 
   setNow(now) {
@@ -132,23 +151,12 @@ class Chart {
   build() {
     if (!this.data) return;
     this.plot?.destroy();
-    // uPlot computes none for a layer without data.
-    this.edges = this.layers.map(() => new Path2D());
+    this.numbers = new Intl.NumberFormat(document.documentElement.lang || undefined);
     this.style = readStyle(this.parent);
     const ratio = devicePixelRatio || 1;
     const { sheet, ink2, hues } = this.style;
     this.hatch = tile(2, ink2, ratio);
-    const grounds = hues.map((hue, index) => tile(index + 1, hue, ratio, sheet));
-    const layer = ({ hue }, index) => ({
-      fill: () => grounds[hue - 1],
-      width: 0,
-      points: { show: false },
-      paths: (u) => {
-        const { fill, edge } = area(u, this.data, this.layers[index].low, this.layers[index].top);
-        this.edges[index] = edge;
-        return { fill, flags: 1 };
-      },
-    });
+    this.grounds = hues.map((hue, index) => tile(index + 1, hue, ratio, sheet));
     const options = {
       ...this.size(),
       padding: [TOP_PX, 0, 1, Math.max(-this.parent.offsetLeft, 0)],
@@ -156,7 +164,7 @@ class Chart {
       cursor: { show: false },
       axes: [{ show: false }, { show: false }],
       scales: { x: { time: false, range: () => [0, END] }, y: { range: () => [0, this.most * 1.04] } },
-      series: [{}, ...this.layers.map(layer)],
+      series: [{}, ...this.layers.map((_, index) => this.series(index))],
       hooks: { drawClear: [(u) => this.drawGrid(u)], draw: [(u) => this.drawInk(u)] },
     };
     this.ink ??= this.parent.appendChild(Object.assign(document.createElement("canvas"), { className: "ink" }));
@@ -268,7 +276,6 @@ class Chart {
     pen.textAlign = "right";
     // The maximum is written first, and leaves room for the minimum below it.
     const lowest = u.bbox.top + u.bbox.height - 4 * ratio;
-    const figure = (value) => value.toLocaleString(document.documentElement.lang || undefined);
     const bound = (value, words, below) => {
       if (value < 0) return;
       let y = u.valToPos(value, "y", true);
@@ -277,7 +284,7 @@ class Chart {
       places.push(y);
       pen.font = this.font(600, ratio);
       pen.fillStyle = this.style.ink;
-      pen.fillText(roomy ? words.replace("{}", figure(value)) : String(value), right, y);
+      pen.fillText(roomy ? words.replace("{}", this.numbers.format(value)) : String(value), right, y, right);
     };
     bound(ceiling, this.words.ceiling, floor < 0 ? 0 : 1);
     bound(floor, this.words.floor, 0);
@@ -286,7 +293,7 @@ class Chart {
     for (const value of this.rounds) {
       const y = Math.min(u.valToPos(value, "y", true), lowest);
       if (places.some((place) => Math.abs(place - y) < LABEL_PX * ratio)) continue;
-      pen.fillText(figure(value), right, y);
+      pen.fillText(this.numbers.format(value), right, y);
     }
   }
 
@@ -320,8 +327,9 @@ class Chart {
     this.pen.font = this.font(600, ratio);
     this.pen.textAlign = "center";
     const width = this.pen.measureText(this.words.available).width + 12 * ratio;
-    const parts = levels(u, this.data, this.data.available).map((level) => widestPart(u, this.data, level));
-    const level = parts.filter(({ from, to, value }) => value > 0 && to - from > width);
+    const hasRoom = ({ from, to, value }) => value > 0 && to - from > width;
+    // Filtering first saves cutting thousands of short levels.
+    const level = levels(u, this.data, this.data.available).filter(hasRoom).map((one) => widestPart(u, this.data, one)).filter(hasRoom);
     level.sort((a, b) => b.to - b.from - (a.to - a.from));
     for (const { from, to, value } of level) {
       let y = u.valToPos(value, "y", true) + 10 * ratio;

@@ -60,6 +60,7 @@ export function steps(u, data, column) {
   };
   for (let row = 0; row < data.places.length && data.places[row] <= END; row += 1) {
     const value = column[row];
+    if (value === pending?.value) continue;
     if (value < 0) {
       flush();
       if (last !== null) path.lineTo(x(data.places[row]), y(last));
