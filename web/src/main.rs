@@ -11,12 +11,16 @@ mod words;
 use rollscope_playground::link::decode;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// Enough for a rollout of 1,000 Pods. Pages that are never written to take no physical memory.
+const HEAP_BYTES: usize = 64 << 20;
+
 /// Does nothing, because workers load this program too: they call `check`, and `boot.js` calls `run`.
 fn main() {}
 
 /// Draws the page.
 #[wasm_bindgen]
 pub fn run() {
+    reserve_heap();
     browser::dom::insert_first(&components::tiles());
     browser::dom::insert_first(components::SPRITE);
     browser::translations::load(app::Settings::read().language, || {
@@ -27,6 +31,14 @@ pub fn run() {
             browser::documentation::load_soon();
         }
     });
+}
+
+/// Grows the Wasm memory in one step. The allocator would grow it by 64 KiB at a time, which is slow and triggers garbage collections.
+fn reserve_heap() {
+    let mut reserve = Vec::<u8>::new();
+    // If the browser refuses, the memory grows on demand.
+    let _ = reserve.try_reserve(HEAP_BYTES);
+    std::hint::black_box(reserve);
 }
 
 /// A `kubectl explain` in the experiment that will be opened needs its texts when it runs again.
