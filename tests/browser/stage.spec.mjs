@@ -159,6 +159,20 @@ test("while time runs fast only the first Events are drawn, and all panels catch
   assert.deepEqual(page.problems, []);
 });
 
+test("at the highest speed, an update of a thousand Pods plays to its end and stops there", async (t) => {
+  const page = await deploy(t, 1000);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.locator("select.speed").first().selectOption("max");
+  await run(page, "kubectl set image deployment/web nginx=nginx:1.9.1");
+  await page.locator(".btn.play").click();
+  await page.locator(".notice", { hasText: "Nothing more " }).first().waitFor();
+  await page.getByRole("listbox", { name: "Pods of 1.9.1" }).locator('[data-state="available"][data-count="1000"]').waitFor();
+  await page.locator(".why-head", { hasText: "complete" }).waitFor();
+  assert.match(await page.locator(".clock .count").innerText(), /^action (\d+) of \1$/);
+  assert.match(await page.getByRole("timer").innerText(), /^0:1\d$/);
+  assert.deepEqual(page.problems, []);
+});
+
 test("the projector size makes everything larger", async (t) => {
   const page = await deploy(t, 3);
   await page.evaluate(() => document.documentElement.setAttribute("data-size", "projector"));

@@ -216,6 +216,7 @@ enum Redraw {
     Clock,
     /// The change, if any.
     IfChanged,
+    Nothing,
 }
 
 impl App {
@@ -254,6 +255,7 @@ impl App {
     fn finish_update(&mut self, redraw: Redraw) -> bool {
         self.follow_applied();
         let page = match redraw {
+            Redraw::Nothing => return false,
             Redraw::Clock => self.engine.page_with_new_clock(),
             Redraw::Page | Redraw::IfChanged => self.engine.page(self.selection()),
         };

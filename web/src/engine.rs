@@ -46,7 +46,7 @@ impl Engine {
         self.experiment.branch()
     }
 
-    /// Returns the experiment to be changed. Every change but `play` goes through here, so that the page is computed again.
+    /// Returns the experiment to be changed. Every change but playing goes through here, so that the page is computed again.
     pub(crate) fn change(&mut self) -> &mut Experiment {
         self.changes += 1;
         &mut self.experiment
@@ -120,11 +120,12 @@ impl Engine {
 
     /// Lets virtual time pass while `go_on` returns true, and stops at the last change.
     pub(crate) fn play_to_the_end(&mut self, go_on: &mut dyn FnMut() -> bool) {
-        let branch = self.change().branch_mut();
+        let branch = self.experiment.branch_mut();
         // Look ahead first: `is_at_rest` is false until the future is known.
         while branch.look_ahead(go_on) && go_on() && !branch.is_at_rest() {
             let Some(due) = branch.next_due() else { break };
             branch.advance(due, go_on);
+            self.changes += 1;
         }
     }
 

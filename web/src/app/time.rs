@@ -75,7 +75,7 @@ pub(super) struct TimeState {
     /// When the whole page was last drawn while playing, in milliseconds.
     last_page: f64,
     is_save_due: bool,
-    /// Real time that passed in frames that only drew the page, in milliseconds.
+    /// Real time that passed in frames that did not run the engine, in milliseconds.
     unplayed_ms: f64,
 }
 
@@ -183,6 +183,8 @@ impl App {
                 settings.panels.open(Panel::Why);
             });
         }
+        // The page is drawn after this update, so the first frames can run the engine.
+        (self.time.last_page, self.time.unplayed_ms) = (now(), 0.0);
         self.time.idle = None;
         self.time.playing = Some(if dom::prefers_reduced_motion() {
             Frames::every(EVENT_MS, ctx.link().callback(|_| Message::NextEvent))
@@ -191,12 +193,19 @@ impl App {
         });
     }
 
-    /// Plays one frame. At high speeds, a frame either runs the engine or draws the whole page: it has no time for both.
+    /// Plays one frame. At high speeds, a frame has time for only one thing: running the engine, computing the page, or drawing it.
     pub(super) fn play_frame(&mut self, milliseconds: f64) -> Redraw {
         if !self.time.is_playing() {
             return Redraw::IfChanged;
         }
-        if let Some(message) = self.engine.rest_message() {
+        self.time.unplayed_ms += milliseconds;
+        let is_fast = self.time.is_fast() || self.current_fold().is_some();
+        let rest_message = self.engine.rest_message();
+        let is_page_due = is_fast && (rest_message.is_some() || now() - self.time.last_page > PAGE_EVERY_MS);
+        if is_page_due && self.engine.prepare_page(self.selection()) {
+            return Redraw::Nothing;
+        }
+        if let Some(message) = rest_message {
             self.time.pause();
             self.show_status(message);
             return Redraw::Page;
@@ -205,16 +214,14 @@ impl App {
             self.time.is_save_due = true;
             self.announce_moment(None);
         }
-        let is_fast = self.time.is_fast() || self.current_fold().is_some();
-        let unplayed_ms = std::mem::take(&mut self.time.unplayed_ms) + milliseconds;
-        if is_fast && now() - self.time.last_page > PAGE_EVERY_MS {
-            (self.time.last_page, self.time.unplayed_ms) = (now(), unplayed_ms);
+        if is_page_due {
+            self.time.last_page = now();
             return Redraw::Page;
         }
         if let Some(frames) = &self.time.playing {
             frames.rest(if is_fast || self.changes_soon() { 0 } else { REST_MS });
         }
-        let changes = self.engine.changes();
+        let (changes, unplayed_ms) = (self.engine.changes(), std::mem::take(&mut self.time.unplayed_ms));
         self.run_engine(unplayed_ms);
         if is_fast || self.engine.changes() == changes { Redraw::Clock } else { Redraw::Page }
     }

@@ -350,3 +350,10 @@ pub(crate) fn capture_pointer(node: &NodeRef, pointer: i32) {
         let _ = element.set_pointer_capture(pointer);
     }
 }
+
+/// Makes the browser lay out the page now instead of in the next frame.
+pub(super) fn lay_out() {
+    if let Some(root) = document().and_then(|document| document.document_element()) {
+        root.get_bounding_client_rect();
+    }
+}

@@ -1,5 +1,6 @@
 //! Callbacks for each frame, at intervals, and once after a while.
 
+use super::dom;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -40,7 +41,7 @@ pub(crate) fn time_limit(milliseconds: f64) -> impl FnMut() -> bool {
 impl Frames {
     /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
     ///
-    /// Each call is a task of its own, so its work does not add to that of layout and painting.
+    /// The call, the layout of its changes and the next frame are three tasks, so the browser can handle input between them.
     pub(crate) fn start(each: Callback<f64>) -> Frames {
         let control = Rc::<Control>::default();
         request_frame(control.clone(), now(), each);
@@ -74,7 +75,14 @@ fn request_frame(control: Rc<Control>, last: f64, each: Callback<f64>) {
             rest => after(rest, move || request_frame(control, now, each)),
         }
     };
-    let frame = Closure::once_into_js(move || if is_after_frame { after(0, call) } else { call() });
+    let frame = Closure::once_into_js(move || {
+        if is_after_frame {
+            after(0, call);
+            after(0, dom::lay_out);
+        } else {
+            call()
+        }
+    });
     if let Some(window) = web_sys::window() {
         let _ = window.request_animation_frame(frame.unchecked_ref());
     }

@@ -12,8 +12,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// About as many rows as fit into the panel.
-const ROWS_WHILE_FAST: usize = 10;
-const ROWS_PER_FRAME: usize = 4;
+const ROWS_IN_VIEW: usize = 10;
+const ROWS_PER_FRAME: usize = 2;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RecordsProps {
@@ -46,10 +46,10 @@ pub(crate) fn Records(RecordsProps { view, is_fast, act }: &RecordsProps) -> Htm
 #[hook]
 fn use_row_count(all: usize, is_fast: bool) -> usize {
     let limit = use_state_eq(|| usize::MAX);
-    let count = all.min(if is_fast { ROWS_WHILE_FAST } else { *limit });
+    let count = all.min(if is_fast { ROWS_IN_VIEW } else { *limit });
     use_effect_with((is_fast, count, count < all), move |&(_, _, has_more)| {
         if is_fast || !has_more {
-            limit.set(if is_fast { ROWS_WHILE_FAST } else { usize::MAX });
+            limit.set(if is_fast { ROWS_IN_VIEW } else { usize::MAX });
         }
         let growing = (has_more && !is_fast).then(|| Frames::start(Callback::from(move |_| limit.set(count + ROWS_PER_FRAME))));
         move || drop(growing)
@@ -72,7 +72,7 @@ fn records(view: &RecordsView, rows: &[RecordRow], act: &Callback<Action>) -> Ht
                 <p class="blank">{ if is_filtered { t("Nothing fits the filter.") } else { t("None yet.") } }</p>
             } else {
                 <ul aria-label={tf("{}, newest first", &[&view.choices.list.label()])}>
-                    { for rows.iter().enumerate().map(|(index, row)| html! { <Record key={index} row={row.clone()} {act} /> }) }
+                    { for rows.iter().enumerate().map(|(index, row)| html! { <Record key={index} row={row.clone()} is_at_top={index < ROWS_IN_VIEW} {act} /> }) }
                 </ul>
             }
             { more(view, act) }
@@ -91,17 +91,18 @@ fn more(view: &RecordsView, act: &Callback<Action>) -> Html {
 #[derive(PartialEq, Properties)]
 struct RecordProps {
     row: RecordRow,
+    is_at_top: bool,
     act: Callback<Action>,
 }
 
 #[component]
-fn Record(RecordProps { row, act }: &RecordProps) -> Html {
+fn Record(RecordProps { row, is_at_top, act }: &RecordProps) -> Html {
     let moment = row.moment;
     let go = act.reform(move |_: MouseEvent| Action::Time(TimeAction::GoTo(moment)));
     let class =
         classes!("record", row.is_bad.then_some("warning"), row.is_future.then_some("later"), row.is_explained.then_some("explained"));
     html! {
-        <li>
+        <li class={classes!(is_at_top.then_some("at-top"))}>
             <button type="button" {class} aria-current={row.is_explained.then_some("true")} onclick={go} title={row.object.clone()}>
                 <span class="when">{ &row.clock }if row.is_future { <span class="note">{ t("later") }</span> }</span>
                 <span class="message">

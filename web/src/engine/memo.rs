@@ -18,10 +18,6 @@ impl<S: PartialEq, T> Memo<S, T> {
         self.source.as_ref() == Some(source)
     }
 
-    pub(crate) fn source(&self) -> Option<&S> {
-        self.source.as_ref()
-    }
-
     pub(crate) fn set(&mut self, source: S, value: T) {
         (self.source, self.value) = (Some(source), Rc::new(value));
     }

@@ -128,6 +128,8 @@ pub(crate) struct PageSource {
     /// `Engine::changes`.
     changes: usize,
     is_future_known: bool,
+    /// Only while time runs: then the chart grows as the future is computed.
+    known_steps: Option<usize>,
     finished_trials: usize,
     selection: Selection,
 }
@@ -136,6 +138,8 @@ pub(crate) struct PageSource {
 #[derive(Default)]
 pub(crate) struct PageMemory {
     page: Memo<PageSource, Page>,
+    /// The number is `Engine::changes`.
+    snapshot: Memo<(usize, Language), Snapshot>,
     entries: Memo<EntriesSource, Vec<Entry>>,
     chart: Memo<ChartSource, Chart>,
     timeline: Memo<TimelineSource, TimelineView>,
@@ -145,15 +149,42 @@ pub(crate) struct PageMemory {
 impl Engine {
     /// Returns the page for a selection. Nothing is computed if neither the experiment nor the selection has changed.
     pub(crate) fn page(&mut self, selection: Selection) -> Rc<Page> {
-        let is_future_known = self.is_future_known();
-        let source = PageSource { changes: self.changes(), is_future_known, finished_trials: self.trials.finished(), selection };
-        if !self.memory.page.is_from(&source) {
-            let page = self.compute_page(&source);
-            // Computing the page may have started other trials.
-            let source = PageSource { finished_trials: self.trials.finished(), ..source };
-            self.memory.page.set(source, page);
-        }
+        self.update_snapshot(selection.language);
+        self.update_page(selection);
         self.set_clock(|clock, last, _| clock != last)
+    }
+
+    /// Does one half of the work of `page` in advance. Returns `false` if there was nothing left to do.
+    pub(crate) fn prepare_page(&mut self, selection: Selection) -> bool {
+        self.update_snapshot(selection.language) || self.update_page(selection)
+    }
+
+    /// Returns `false` if the snapshot was up to date.
+    fn update_snapshot(&mut self, language: Language) -> bool {
+        let source = (self.changes(), language);
+        if self.memory.snapshot.is_from(&source) {
+            return false;
+        }
+        self.memory.snapshot.set(source, view::snapshot(self.branch().cluster(), self.branch().steps(), language));
+        true
+    }
+
+    /// Returns `false` if the page was up to date. Expects an up-to-date snapshot.
+    fn update_page(&mut self, selection: Selection) -> bool {
+        let source = PageSource {
+            changes: self.changes(),
+            is_future_known: self.is_future_known(),
+            known_steps: selection.is_playing.then(|| self.branch().known_steps().len()),
+            finished_trials: self.trials.finished(),
+            selection,
+        };
+        if self.memory.page.is_from(&source) {
+            return false;
+        }
+        let page = self.compute_page(&source);
+        // Computing the page may have started other trials.
+        self.memory.page.set(PageSource { finished_trials: self.trials.finished(), ..source }, page);
+        true
     }
 
     /// Returns the last page with a new clock, which is fast enough for every frame. It is the same page if nobody would see a difference.
@@ -178,7 +209,7 @@ impl Engine {
 
     fn compute_page(&mut self, source: &PageSource) -> Page {
         let PageSource { is_future_known, selection, .. } = source;
-        let snapshot = self.snapshot(source);
+        let snapshot = self.memory.snapshot.value().clone();
         let key = self.charted_deployment(&snapshot, &selection.deployment);
         let branch = self.experiment.branch();
         self.memory.look_back.update(branch, self.memory.timeline.value().axis.start());
@@ -222,15 +253,6 @@ impl Engine {
             apply_outcome,
             timeline,
             snapshot,
-        }
-    }
-
-    /// Only a change of the experiment or of the language makes another snapshot.
-    fn snapshot(&self, source: &PageSource) -> Rc<Snapshot> {
-        let is_same = |last: &PageSource| last.changes == source.changes && last.selection.language == source.selection.language;
-        match self.memory.page.source() {
-            Some(last) if is_same(last) => self.memory.page.value().snapshot.clone(),
-            _ => Rc::new(view::snapshot(self.branch().cluster(), self.branch().steps(), language())),
         }
     }
 
