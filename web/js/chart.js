@@ -87,7 +87,7 @@ class Chart {
     this.data = data;
     this.layers = stack(data);
     this.most = Math.max(3, data.bet?.pods ?? 0, data.pods.reduce(max, 0), data.ceiling.reduce(max, 0), data.available.reduce(max, 0));
-    // uPlot computes none for a layer without data.
+    // uPlot does not call `paths` without data, so start with empty edges.
     this.edges = this.layers.map(() => new Path2D());
     const { plot } = this;
     if (!plot) return this.build();
@@ -328,7 +328,7 @@ class Chart {
     this.pen.textAlign = "center";
     const width = this.pen.measureText(this.words.available).width + 12 * ratio;
     const hasRoom = ({ from, to, value }) => value > 0 && to - from > width;
-    // Filtering first saves cutting thousands of short levels.
+    // Filter first to avoid calling `widestPart` on thousands of short levels.
     const level = levels(u, this.data, this.data.available).filter(hasRoom).map((one) => widestPart(u, this.data, one)).filter(hasRoom);
     level.sort((a, b) => b.to - b.from - (a.to - a.from));
     for (const { from, to, value } of level) {

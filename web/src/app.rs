@@ -216,6 +216,7 @@ enum Redraw {
     Clock,
     /// The change, if any.
     IfChanged,
+    /// Nothing yet: the next page is being prepared.
     Nothing,
 }
 

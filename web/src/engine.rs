@@ -46,7 +46,7 @@ impl Engine {
         self.experiment.branch()
     }
 
-    /// Returns the experiment to be changed. Every change but playing goes through here, so that the page is computed again.
+    /// Returns the experiment to be changed. Every change except playback goes through here, so that the page is computed again.
     pub(crate) fn change(&mut self) -> &mut Experiment {
         self.changes += 1;
         &mut self.experiment

@@ -11,7 +11,7 @@ mod words;
 use rollscope_playground::link::decode;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Enough for a rollout of 1,000 Pods. Pages that are never written to take no physical memory.
+/// Enough for a rollout of 1,000 Pods. Untouched memory uses no physical RAM.
 const HEAP_BYTES: usize = 64 << 20;
 
 /// Does nothing, because workers load this program too: they call `check`, and `boot.js` calls `run`.

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 /// Small rollouts are repeated until they have created this many Pods, and the fastest one counts.
 const PODS_IN_ALL: u32 = 20_000;
-/// Smaller rollouts are timed in batches, because the browser's clock has a resolution of 0.1 ms.
+/// Smaller rollouts are timed in batches, as in `engine.mjs`: the browser's clock has a resolution of 0.1 ms.
 const PODS_PER_BATCH: u32 = 100;
 
 fn main() {

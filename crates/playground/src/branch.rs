@@ -283,7 +283,7 @@ impl Branch {
         at <= until
     }
 
-    /// Advances the clock to `until`. Calls `go_on` before each step, and returns `false` as soon as that returns `false`.
+    /// Advances the clock to `until`, by way of a keyframe if possible. Returns `false` if `go_on` returns `false` before a step.
     pub fn advance(&mut self, until: SimTime, go_on: &mut dyn FnMut() -> bool) -> bool {
         self.history.skip_ahead(&mut self.shown, until);
         let mut arrived = false;

@@ -134,7 +134,7 @@ impl History {
         self.last_keyframe(|keyframe| keyframe.cluster.now() <= time)
     }
 
-    /// Moves a simulation forward to the last keyframe at or before a time, unless replaying the steps in between is little work.
+    /// Moves a simulation forward to the last keyframe at or before a time, unless replaying the steps in between is cheap.
     pub(crate) fn skip_ahead(&self, simulation: &mut Simulation, time: SimTime) {
         let keyframe = self.keyframe_at(time);
         if work(keyframe) >= work(simulation) + MIN_KEYFRAME_DISTANCE {

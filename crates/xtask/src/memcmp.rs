@@ -3,8 +3,8 @@
 //! Writing our own version in Rust would need `unsafe`.
 
 use anyhow::{Context, Result, bail};
-use walrus::Module;
 use walrus::ir::{BinaryOp, LoadKind, MemArg};
+use walrus::{FunctionKind, Module};
 
 const WORD_BYTES: i32 = 8;
 
@@ -16,7 +16,7 @@ const WORD_BYTES: i32 = 8;
 pub(crate) fn skip_equal_words(module: &mut Module) -> Result<()> {
     let memory = module.get_memory_id()?;
     let id = module.funcs.by_name("memcmp").context("the module has no memcmp")?;
-    let function = module.funcs.get_mut(id).kind.unwrap_local_mut();
+    let FunctionKind::Local(function) = &mut module.funcs.get_mut(id).kind else { bail!("memcmp is imported") };
     let [left, right, length] = function.args[..] else { bail!("memcmp does not have three parameters") };
     function.builder_mut().func_body().block_at(0, None, |block| {
         let end = block.id();

@@ -183,7 +183,7 @@ impl App {
                 settings.panels.open(Panel::Why);
             });
         }
-        // The page is drawn after this update, so the first frames can run the engine.
+        // This update draws the page, so the next redraw is not due yet.
         (self.time.last_page, self.time.unplayed_ms) = (now(), 0.0);
         self.time.idle = None;
         self.time.playing = Some(if dom::prefers_reduced_motion() {
@@ -198,8 +198,11 @@ impl App {
         if !self.time.is_playing() {
             return Redraw::IfChanged;
         }
-        self.time.unplayed_ms += milliseconds;
+        self.time.unplayed_ms += milliseconds.min(MAX_FRAME_MS);
         let is_fast = self.time.is_fast() || self.current_fold().is_some();
+        if let Some(frames) = &self.time.playing {
+            frames.rest(if is_fast || self.changes_soon() { 0 } else { REST_MS });
+        }
         let rest_message = self.engine.rest_message();
         let is_page_due = is_fast && (rest_message.is_some() || now() - self.time.last_page > PAGE_EVERY_MS);
         if is_page_due && self.engine.prepare_page(self.selection()) {
@@ -217,9 +220,6 @@ impl App {
         if is_page_due {
             self.time.last_page = now();
             return Redraw::Page;
-        }
-        if let Some(frames) = &self.time.playing {
-            frames.rest(if is_fast || self.changes_soon() { 0 } else { REST_MS });
         }
         let (changes, unplayed_ms) = (self.engine.changes(), std::mem::take(&mut self.time.unplayed_ms));
         self.run_engine(unplayed_ms);
@@ -243,7 +243,6 @@ impl App {
             self.engine.play_to_the_end(go_on);
         } else {
             let speed = 2_f64.powi(self.time.speed);
-            let milliseconds = milliseconds.min(MAX_FRAME_MS);
             let virtual_ms = match self.current_fold() {
                 None => milliseconds * speed,
                 Some(fold) => {

@@ -32,7 +32,7 @@ pub(crate) fn now() -> f64 {
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }
 
-/// Returns a `go_on` function for the engine, which is true for the next `milliseconds`.
+/// Returns a `go_on` callback that returns `true` until `milliseconds` have passed.
 pub(crate) fn time_limit(milliseconds: f64) -> impl FnMut() -> bool {
     let end = now() + milliseconds;
     move || now() < end
@@ -41,7 +41,7 @@ pub(crate) fn time_limit(milliseconds: f64) -> impl FnMut() -> bool {
 impl Frames {
     /// Calls `each` after each frame with the milliseconds since the last call. A hidden page has no frames.
     ///
-    /// The call, the layout of its changes and the next frame are three tasks, so the browser can handle input between them.
+    /// Except after a rest, the call, layout and painting are separate tasks, so the browser can handle input between them.
     pub(crate) fn start(each: Callback<f64>) -> Frames {
         let control = Rc::<Control>::default();
         request_frame(control.clone(), now(), each);

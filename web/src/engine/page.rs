@@ -128,7 +128,7 @@ pub(crate) struct PageSource {
     /// `Engine::changes`.
     changes: usize,
     is_future_known: bool,
-    /// Only while time runs: then the chart grows as the future is computed.
+    /// Set only while time runs, so that the chart grows as the future is computed.
     known_steps: Option<usize>,
     finished_trials: usize,
     selection: Selection,
@@ -138,7 +138,7 @@ pub(crate) struct PageSource {
 #[derive(Default)]
 pub(crate) struct PageMemory {
     page: Memo<PageSource, Page>,
-    /// The number is `Engine::changes`.
+    /// Keyed by `Engine::changes` and the language.
     snapshot: Memo<(usize, Language), Snapshot>,
     entries: Memo<EntriesSource, Vec<Entry>>,
     chart: Memo<ChartSource, Chart>,
@@ -154,7 +154,7 @@ impl Engine {
         self.set_clock(|clock, last, _| clock != last)
     }
 
-    /// Does one half of the work of `page` in advance. Returns `false` if there was nothing left to do.
+    /// Computes the snapshot or, if that is up to date, the page. Returns `false` if both were up to date.
     pub(crate) fn prepare_page(&mut self, selection: Selection) -> bool {
         self.update_snapshot(selection.language) || self.update_page(selection)
     }
