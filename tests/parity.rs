@@ -20,6 +20,7 @@ fn print_report(name: &str, report: &Report) {
         println!("{name}: {kind}: {} of {} lines agree, {} of {} values", tally.agree, tally.total, tally.fields_agree, tally.fields);
         tally.differences.iter().for_each(|difference| println!("  {difference}"));
     }
+    report.allowances.iter().for_each(|(allowance, count)| println!("{name}: in {count} of kubectl's outputs, {allowance}"));
 }
 
 #[test]
@@ -137,6 +138,22 @@ fn a_changed_value_in_a_recorded_trace_is_noticed() {
         let changed: Vec<String> = changed.iter().map(Value::to_string).collect();
         assert!(!agrees(&changed.join("\n")), "a change of {key} is not noticed");
     }
+}
+
+#[test]
+fn rows_may_change_places_only_if_they_are_tied() {
+    let path = files::root().join("tests/conformance/scenarios-differential/equal-rows-under-sort-by.yaml");
+    let agrees_after_swap = |a: usize, b: usize| {
+        let (mut lines, _) = parse_lines(&files::read(&path.with_extension("trace.jsonl")));
+        let run = lines.iter_mut().find(|line| line["run"] == "kubectl get pods --sort-by=.spec.nodeName -o wide");
+        let rows = run.and_then(|run| run["out"].as_array_mut()).expect("the trace has this command");
+        assert_ne!(rows[a], rows[b]);
+        rows.swap(a, b);
+        let lines: Vec<String> = lines.iter().map(Value::to_string).collect();
+        compare_trace("ties", &files::read(&path), &lines.join("\n")).expect("the scenario is valid").agrees()
+    };
+    assert!(agrees_after_swap(1, 2), "both Pods are on node-1");
+    assert!(!agrees_after_swap(1, 60), "the Pods are on different nodes");
 }
 
 #[test]

@@ -31,6 +31,9 @@ pub(crate) fn parity(paths: &[PathBuf]) -> Result<ExitCode, String> {
         table.add("all", kind, tally);
     }
     print(&table.text())?;
+    for (allowance, count) in &total.allowances {
+        print(&format!("note: in {count} of kubectl's outputs, {allowance}\n"))?;
+    }
     let agrees = total.agrees();
     if total.tallies.is_empty() {
         print("nothing to compare\n")?;

@@ -11,6 +11,7 @@ mod json;
 mod manifests;
 mod rules;
 mod scaling;
+mod ties;
 mod traces;
 mod vectors;
 
@@ -40,6 +41,8 @@ pub struct Tally {
 pub struct Report {
     /// Tallies by kind of line, such as `sample`, `event`, `hash` or `validation`.
     pub tallies: BTreeMap<String, Tally>,
+    /// The number of lines that agree only with an allowance, by its description.
+    pub allowances: BTreeMap<&'static str, usize>,
 }
 
 impl Report {
@@ -57,6 +60,9 @@ impl Report {
     }
 
     pub fn add(&mut self, other: &Report) {
+        for (allowance, count) in &other.allowances {
+            *self.allowances.entry(allowance).or_default() += count;
+        }
         for (kind, tally) in &other.tallies {
             let sum = self.tallies.entry(kind.clone()).or_default();
             sum.agree += tally.agree;

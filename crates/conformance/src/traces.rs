@@ -2,7 +2,8 @@
 
 use super::Report;
 use super::compare::{Comparison, compare};
-use rollscope_playground::scenario::{ScenarioError, parse, trace};
+use super::ties::{sort_keys, with_ties_ordered};
+use rollscope_playground::scenario::{Scenario, ScenarioError, parse, trace};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -20,6 +21,16 @@ pub fn compare_trace(name: &str, scenario: &str, recorded: &str) -> Result<Repor
     let mut report = Report::default();
     for (id, line) in &recorded {
         let comparison = match ours.get(id) {
+            Some(our_line) if id.0 == "run" && line["out"] != our_line["out"] => {
+                let command_number = ours.range(("run", i64::MIN, 0)..*id).count();
+                match compare_with_allowance(line, our_line, &scenario, command_number) {
+                    Some((allowance, comparison)) if comparison.difference.is_none() => {
+                        *report.allowances.entry(allowance).or_default() += 1;
+                        comparison
+                    }
+                    _ => compare(line, our_line),
+                }
+            }
             Some(our_line) => compare(line, our_line),
             None => Comparison::failed(line, format!("missing: {line}")),
         };
@@ -30,6 +41,18 @@ pub fn compare_trace(name: &str, scenario: &str, recorded: &str) -> Result<Repor
         report.count(id.0, &describe(name, *id), Comparison { difference, ..Comparison::default() });
     }
     Ok(report)
+}
+
+/// Compares the output of a command less strictly, if there is an allowance for it. Also returns the description of the allowance.
+fn compare_with_allowance(
+    recorded: &Value,
+    ours: &Value,
+    scenario: &Scenario,
+    command_number: usize,
+) -> Option<(&'static str, Comparison)> {
+    let keys = sort_keys(scenario, command_number)?;
+    let comparison = compare(&with_ties_ordered(recorded, &keys)?, &with_ties_ordered(ours, &keys)?);
+    Some(("rows with the same sort key are compared in any order", comparison))
 }
 
 fn describe(name: &str, (kind, milliseconds, _): LineId) -> String {

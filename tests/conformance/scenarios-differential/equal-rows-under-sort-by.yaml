@@ -1,6 +1,6 @@
 scenario: v1
 name: equal-rows-under-sort-by
-about: "Rows that are equal under --sort-by come in the order in which Go's sort leaves them."
+about: "Rows that are equal under --sort-by may come in any order."
 steps:
   - at: 0s
     apply: |

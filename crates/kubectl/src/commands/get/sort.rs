@@ -1,5 +1,5 @@
-//! `kubectl get --sort-by`. Models k8s.io/kubectl/pkg/cmd/get/sorter.go. Uses Go's sort algorithm, which determines the order of equal
-//! objects.
+//! `kubectl get --sort-by`. Models k8s.io/kubectl/pkg/cmd/get/sorter.go. Objects with equal fields keep their order, which kubectl
+//! leaves open.
 
 use crate::error::CommandError;
 use crate::fields;
@@ -7,7 +7,6 @@ use crate::jsonpath::JsonPath;
 use rollscope_api::go_text::quote;
 use rollscope_api::quantity::Quantity;
 use rollscope_api::value::{Data, Value};
-use rollscope_cluster::controllers::replica_set::go_sort::sort as go_sort;
 use std::cmp::Ordering;
 
 /// Sorts objects by a field. Models `TableSorter` and `SortObjects`.
@@ -29,9 +28,13 @@ pub(super) fn sort_by_field(objects: &mut [Value], field: &str) -> Result<(), Co
     if keyed.iter().filter_map(|(key, _)| key.as_ref()).any(|key| key.as_map().is_some()) {
         return Err(CommandError::new("unsortable type: map[string]interface {}"));
     }
-    go_sort(&mut keyed, |(a, _), (b, _)| is_less(a.as_ref(), b.as_ref()));
-    for (place, (_, object)) in objects.iter_mut().zip(keyed) {
-        *place = object;
+    // A mix of quantities and other strings has no total order, so `sort_by` could panic.
+    let mut order: Vec<usize> = Vec::new();
+    for (index, (key, _)) in keyed.iter().enumerate() {
+        order.insert(order.partition_point(|&other| !is_less(key.as_ref(), keyed[other].0.as_ref())), index);
+    }
+    for (place, index) in objects.iter_mut().zip(order) {
+        *place = std::mem::take(&mut keyed[index].1);
     }
     Ok(())
 }
@@ -66,5 +69,5 @@ fn compare(a: &Value, b: &Value) -> Ordering {
 
 /// Sorts Events by the time when they last occurred. Models `event.SortableEvents`.
 pub(crate) fn sort_events(events: &mut [Value]) {
-    go_sort(events, |a, b| fields::time(a, &["lastTimestamp"]) < fields::time(b, &["lastTimestamp"]));
+    events.sort_by_cached_key(|event| fields::time(event, &["lastTimestamp"]));
 }
