@@ -32,8 +32,6 @@ jobs:
         with:
           node-version: 20
       - run: rustup component add rust-src
-      # The recorded profile only fits the compiler that it was recorded with.
-      - run: cargo xtask profile
       - run: cargo xtask release
       - name: Check that the tag is the version in Cargo.toml
         run: test -f "target/publish/rollscope-${TAG#v}.zip"

@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { DEVICES, setClocks } from "./clocks.mjs";
-import { DESKTOP, PHONE, WINDOWS, axe, moveToEnd, newContext, openPage, setUp } from "./harness.mjs";
+import { DESKTOP, PHONE, WINDOWS, axe, openPage, setUp } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const visit = (t, size = DESKTOP, options = {}) => openPage(t, site, { ...size, ...options, isFirstVisit: true });
@@ -42,21 +41,6 @@ for (const [name, size] of Object.entries({ ...WINDOWS, "1280x720": { width: 128
     if (size !== PHONE) assert.deepEqual(await places(page), before, "nothing moves until the end");
     assert.deepEqual(await axe(page), []);
     assert.deepEqual(page.problems, []);
-  });
-}
-
-for (const [device, tick] of Object.entries(DEVICES)) {
-  test(`a first visit plays without the second part of the module, on a ${device} device`, { skip: process.env.STALE_PROFILE }, async (t) => {
-    const context = await newContext(t, site);
-    await context.addInitScript(setClocks, tick);
-    await context.route("**/rollscope_rest-*", (route) => route.abort());
-    const page = await visit(t, DESKTOP, { context });
-    await play(page);
-    await page.getByRole("button", { name: "Pause" }).waitFor();
-    await play(page);
-    await moveToEnd(page);
-    assert.match(await page.locator(".next-line").innerText(), /Complete after 53 s\./);
-    assert.deepEqual(page.problems.filter((problem) => problem.startsWith("exception")), []);
   });
 }
 

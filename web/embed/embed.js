@@ -4,10 +4,8 @@
 // docs/embedding.md, and the messages in rollscope-figure.d.ts. It stores nothing and never moves the focus.
 import start, { Figure, load_words } from "rollscope-embed-wasm/rollscope_embed.js";
 import moduleUrl from "rollscope-embed-wasm/rollscope_embed_bg.wasm";
-import restUrl from "rollscope-embed-wasm/rollscope_embed_rest.wasm";
 
-// The question marks give this script copies of its own. Otherwise it would have to wait for a file that the page shares.
-import { Rest } from "../rest.js?embed";
+// The question mark gives this script a copy of its own. Otherwise it would have to wait for a file that the page shares.
 import { translations } from "../translations.js?embed";
 import { WORDS, languageOf } from "./words.js";
 
@@ -25,7 +23,6 @@ const MIN_WIDTH = 318;
 /** From here on, there is room for long texts. */
 const WIDE = 520;
 
-new Rest(new URL(restUrl, import.meta.url));
 const root = document.documentElement;
 const at = (id) => document.getElementById(id);
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");

@@ -1,9 +1,6 @@
 // Starts the page: loads the Wasm module, and shows a message if that fails or if the module crashes.
 import start, { run } from "rollscope-wasm/rollscope.js";
 import moduleUrl from "rollscope-wasm/rollscope_bg.wasm";
-import restUrl from "rollscope-wasm/rollscope_rest.wasm";
-
-import { Rest } from "../rest.js";
 
 // `smoke.spec.mjs` compares the engine in the browser with the one that runs natively.
 export { fingerprint } from "rollscope-wasm/rollscope.js";
@@ -52,14 +49,8 @@ addEventListener("error", (event) => {
 });
 
 try {
-  const rest = new Rest(new URL(restUrl, import.meta.url));
-  // Only a first visit is drawn before everything is there. Afterwards the browser has kept the files.
-  const isFirstVisit = location.hash === "" && !savedExperiment();
-  if (!isFirstVisit) rest.download();
-  const exports = await start({ module_or_path: new URL(moduleUrl, import.meta.url) });
-  if (!isFirstVisit) await rest.add(exports);
+  await start({ module_or_path: new URL(moduleUrl, import.meta.url) });
   run();
-  if (isFirstVisit) rest.add(exports).catch((error) => console.info(`Rollscope will try again when it needs the rest: ${error.message}`));
   if (IS_RELEASE) keepOffline();
 } catch (error) {
   console.error(error);

@@ -4,14 +4,10 @@
 // [number, findings as JSON].
 import start, { check, load_words } from "rollscope-wasm/rollscope.js";
 import moduleUrl from "rollscope-wasm/rollscope_bg.wasm";
-import restUrl from "rollscope-wasm/rollscope_rest.wasm";
 
-import { Rest } from "../rest.js";
 import { translations } from "../translations.js";
 
-const rest = new Rest(new URL(restUrl, import.meta.url));
-rest.download();
-const ready = start({ module_or_path: new URL(moduleUrl, import.meta.url) }).then((exports) => rest.add(exports));
+const ready = start({ module_or_path: new URL(moduleUrl, import.meta.url) });
 
 addEventListener("message", async ({ data: [number, manifest, basis, isLive, language] }) => {
   await ready;

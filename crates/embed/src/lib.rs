@@ -1,7 +1,6 @@
 //! The engine of figures in other pages, for `web/embed/embed.js`. It has neither the terminal nor the editor of the page.
 
 mod player;
-pub mod rest;
 
 use player::Player;
 use rollscope_figure::parts::Size;

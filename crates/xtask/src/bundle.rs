@@ -67,7 +67,7 @@ pub(crate) fn bundle(project: &Project, profile: Profile, modules: &Modules, out
         // The output of wasm-bindgen is outside `web`, but its snippets may import npm packages.
         .env("NODE_PATH", project.web().join("node_modules"));
     esbuild.arg(match profile {
-        Profile::Dev | Profile::Recording => "--sourcemap=linked",
+        Profile::Dev => "--sourcemap=linked",
         Profile::Release => "--minify",
     });
     command::run(&mut esbuild).context("the page's JavaScript or CSS cannot be bundled")?;

@@ -22,13 +22,11 @@ mod hosts;
 mod licenses;
 mod lint;
 mod live;
-mod memcmp;
 mod node;
 mod offline;
 mod page;
 mod page_build;
 mod picture;
-mod profile;
 mod project;
 mod release;
 mod rivals;
@@ -36,7 +34,6 @@ mod schema;
 mod serve;
 mod site;
 mod sizes;
-mod split;
 mod stamp;
 mod test;
 mod wasm;
@@ -86,7 +83,7 @@ enum Task {
     Bench(bench::Options),
     /// Print how much a visitor downloads, and which crates the code comes from
     Sizes,
-    /// Record which functions a first visit does not call, so that they are loaded later
+    /// Do nothing: accepted for scripts that call it before a build
     Profile,
     /// Compare random scenarios with Kubernetes' own code (needs the oracle)
     Differential(experiments::Differential),
@@ -123,7 +120,7 @@ fn run(task: Task) -> Result<ExitCode> {
         Task::Site { archives, out } => site::run(&project.root().join(archives), &project.root().join(out))?,
         Task::Test(options) => return test::run(&project, &options),
         Task::Lint => lint::run(&project)?,
-        Task::Profile => profile::record(&project)?,
+        Task::Profile => println!("Nothing needs recording: each Wasm module is loaded in one piece."),
         Task::Sizes => sizes::run(&project)?,
         Task::Bench(options) => bench::run(&project, &options)?,
         Task::Differential(options) => experiments::differential(&project, &options)?,

@@ -11,14 +11,13 @@ use crate::bundle;
 use crate::dist;
 use crate::files;
 use crate::page_build::test_dist;
-use crate::profile::demangle;
 use crate::project::Project;
 use crate::wasm::{self, Profile};
 
 /// The most that the files loaded at once may take with brotli, in bytes. Whoever adds a feature may raise it, and says by how much.
-const BUDGET: u64 = 690_000;
+const BUDGET: u64 = 1_100_000;
 /// The same for a figure in another page.
-const EMBED_BUDGET: u64 = 450_000;
+const EMBED_BUDGET: u64 = 650_000;
 
 pub(crate) fn run(project: &Project) -> Result<()> {
     let dist = test_dist(project);
@@ -62,7 +61,7 @@ fn embed_files(dist: &Path) -> Result<Vec<PathBuf>> {
     let mut paths = files::list(dist)?;
     paths.retain(|path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        (name.contains("embed") || name == bundle::ELEMENT) && !name.contains("_rest-") && !is_compressed(&name)
+        (name.contains("embed") || name == bundle::ELEMENT) && !is_compressed(&name)
     });
     Ok(paths)
 }
@@ -139,7 +138,7 @@ fn code_by_crate(module: &[u8]) -> Result<BTreeMap<String, Code>> {
 
 /// Returns the first crate in the name of a function: `alloc` for `<alloc::vec::Vec<T> as core::clone::Clone>::clone`.
 fn crate_of(function: &str) -> String {
-    let name = demangle(function);
+    let name = format!("{:#}", rustc_demangle::demangle(function));
     let path = name.split("::").next().unwrap_or_default();
     let start = path.rfind(|c: char| !c.is_alphanumeric() && c != '_').map_or(0, |index| index + 1);
     if name.contains("::") && start < path.len() { path[start..].to_owned() } else { "other".to_owned() }

@@ -17,7 +17,6 @@ use crate::firefox;
 use crate::hosts;
 use crate::node;
 use crate::page_build::{PageBuild, test_dist};
-use crate::profile;
 use crate::project::Project;
 use crate::sizes;
 
@@ -149,9 +148,6 @@ fn browser(project: &Project, Browsers { chromium, firefox }: Browsers) -> Resul
         .env("ROLLSCOPE_DIST", dist);
     if let Some(firefox) = firefox {
         tests.env("FIREFOX", firefox);
-    }
-    if !profile::is_from_this_compiler(project)? {
-        tests.env("STALE_PROFILE", "the profile was recorded with another compiler: run `cargo xtask profile`");
     }
     command::run(&mut tests)
 }

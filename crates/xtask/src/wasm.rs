@@ -1,6 +1,5 @@
 //! Compiles a package to Wasm, generates its JavaScript bindings with wasm-bindgen and optimises it with wasm-opt.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
@@ -10,11 +9,8 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::command;
 use crate::files;
-use crate::memcmp;
 use crate::node;
-use crate::profile;
 use crate::project::Project;
-use crate::split::{self, Parts};
 use crate::stamp::{self, Inputs};
 use crate::wasm_std;
 
@@ -52,17 +48,12 @@ const WASM_OPT_FLAGS: [&str; 13] = [
     "--strip-producers",
 ];
 
-/// A Wasm module without content.
-const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
     /// Fast to build, with function names and overflow checks.
     Dev,
     /// Small and fast, for publishing.
     Release,
-    /// Like `Release`, in one piece, and notes which functions are called.
-    Recording,
 }
 
 impl Profile {
@@ -70,7 +61,7 @@ impl Profile {
     fn cargo_name(self) -> &'static str {
         match self {
             Self::Dev => "dev-web",
-            Self::Release | Self::Recording => "release-web",
+            Self::Release => "release-web",
         }
     }
 
@@ -78,7 +69,6 @@ impl Profile {
         match self {
             Self::Dev => "dev",
             Self::Release => "release",
-            Self::Recording => "recording",
         }
     }
 }
@@ -91,23 +81,17 @@ pub(crate) fn build(project: &Project, module: Module, profile: Profile) -> Resu
 /// The part of [`build`] after [`compile`].
 pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compiled: &Path) -> Result<PathBuf> {
     let folder = project.work(&format!("wasm-{}-{}", module.name, profile.folder_name()));
-    let waiting = fs::read_to_string(profile::path(project, module.name)).unwrap_or_default();
     // Cargo.toml contains the version of wasm-bindgen.
     let inputs = Inputs::default()
         .text(include_str!("../Cargo.toml"))
         .text(&node::package_version(project, "binaryen")?)
         .text(&WASM_OPT_FLAGS.join(" "))
-        .text(include_str!("memcmp.rs"))
-        .text(include_str!("split.rs"))
-        .text(include_str!("profile.rs"))
-        .text(&waiting)
         .file(compiled)?;
     stamp::once(&folder, &inputs, || {
         files::recreate_folder(&folder)?;
-        bind(module, compiled, &folder, profile)?;
-        let parts = write_parts(module, &folder, profile, &waiting)?;
+        bind(module, compiled, &folder)?;
         if profile == Profile::Release {
-            parts.iter().try_for_each(|part| optimise(project, part))?;
+            optimise(project, &folder.join(format!("{}_bg.wasm", module.name)))?;
         }
         Ok(())
     })?;
@@ -138,33 +122,16 @@ fn wasm_file(messages: &str) -> Option<PathBuf> {
         .find(|path| path.extension().is_some_and(|extension| extension == "wasm"))
 }
 
-fn bind(module: Module, compiled: &Path, folder: &Path, profile: Profile) -> Result<()> {
-    let mut output = Bindgen::new()
+fn bind(module: Module, compiled: &Path, folder: &Path) -> Result<()> {
+    Bindgen::new()
         .input_path(compiled)
         .out_name(module.name)
         .web(true)?
         .typescript(false)
         // The bundler renames the module, and boot.js passes the new name.
         .omit_default_module_path(true)
-        .demangle(profile == Profile::Dev)
-        .generate_output()
-        .context("wasm-bindgen failed; are `wasm-bindgen` and `wasm-bindgen-cli-support` of one version in Cargo.lock?")?;
-    memcmp::skip_equal_words(output.wasm_mut())?;
-    output.emit(folder)
-}
-
-/// Writes the module in its two parts. Without a list of functions that can wait, the second one is empty.
-fn write_parts(module: Module, folder: &Path, profile: Profile, waiting: &str) -> Result<[PathBuf; 2]> {
-    let [first, rest] = ["bg", "rest"].map(|part| folder.join(format!("{}_{part}.wasm", module.name)));
-    let wasm = fs::read(&first)?;
-    let parts = match profile {
-        Profile::Release if !waiting.is_empty() => split::split(&wasm, profile::can_wait(waiting))?,
-        Profile::Recording => Parts { first: profile::add_notes(&wasm)?, rest: EMPTY.to_vec() },
-        Profile::Dev | Profile::Release => Parts { first: wasm, rest: EMPTY.to_vec() },
-    };
-    fs::write(&first, parts.first)?;
-    fs::write(&rest, parts.rest).context("cannot write the second part of a Wasm module")?;
-    Ok([first, rest])
+        .generate(folder)
+        .context("wasm-bindgen failed; are `wasm-bindgen` and `wasm-bindgen-cli-support` of one version in Cargo.lock?")
 }
 
 fn optimise(project: &Project, module: &Path) -> Result<()> {

@@ -13,7 +13,6 @@ mod fingerprint;
 pub(crate) mod frames;
 pub(crate) mod keys;
 pub(crate) mod lessons;
-pub(crate) mod rest;
 pub(crate) mod room;
 pub(crate) mod storage;
 pub(crate) mod translations;
