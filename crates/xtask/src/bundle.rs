@@ -63,12 +63,12 @@ pub(crate) fn bundle(project: &Project, profile: Profile, modules: &Modules, out
         .arg(format!("--alias:rollscope-embed-wasm={}", modules.embed.display()))
         .arg(format!("--outdir={}", out.display()))
         .arg(format!("--metafile={}", metafile.display()))
-        .arg(format!("--define:IS_RELEASE={}", profile == Profile::Release))
+        .arg(format!("--define:IS_RELEASE={}", profile != Profile::Dev))
         // The output of wasm-bindgen is outside `web`, but its snippets may import npm packages.
         .env("NODE_PATH", project.web().join("node_modules"));
     esbuild.arg(match profile {
         Profile::Dev => "--sourcemap=linked",
-        Profile::Release => "--minify",
+        Profile::Release | Profile::Publish => "--minify",
     });
     command::run(&mut esbuild).context("the page's JavaScript or CSS cannot be bundled")?;
     write_element(project, out)?;

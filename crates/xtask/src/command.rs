@@ -8,6 +8,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail};
+use serde_json::Value;
 
 use crate::files;
 use crate::project::Project;
@@ -91,4 +92,41 @@ pub(crate) fn cargo(project: &Project) -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(project.root());
     command
+}
+
+/// Runs a build and returns its files with one of these extensions. Cargo reports the paths, because the layout of its folders is not stable.
+pub(crate) fn artifacts(cargo: &mut Command, extensions: &[&str]) -> Result<Vec<PathBuf>> {
+    cargo.arg("--message-format=json-render-diagnostics").stderr(Stdio::inherit());
+    let output = cargo.output().with_context(|| not_started(cargo))?;
+    if !output.status.success() {
+        bail!("cargo failed ({})", output.status);
+    }
+    Ok(reported_files(&String::from_utf8_lossy(&output.stdout), extensions))
+}
+
+fn reported_files(messages: &str, extensions: &[&str]) -> Vec<PathBuf> {
+    messages
+        .lines()
+        .filter_map(|line| serde_json::from_str::<Value>(line).ok())
+        .filter_map(|message| message["filenames"].as_array().cloned())
+        .flatten()
+        .filter_map(|file| file.as_str().map(PathBuf::from))
+        .filter(|path| path.extension().and_then(OsStr::to_str).is_some_and(|extension| extensions.contains(&extension)))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_are_found_among_cargos_messages() {
+        let messages = r#"{"reason":"compiler-artifact","filenames":["/t/libyew.rlib","/u/libyew.rmeta"]}
+not json
+{"reason":"compiler-artifact","filenames":["/t/rollscope-web.wasm"]}
+{"reason":"build-finished","success":true}
+"#;
+        assert_eq!(reported_files(messages, &["wasm"]), [PathBuf::from("/t/rollscope-web.wasm")]);
+        assert_eq!(reported_files(messages, &["rlib", "rmeta"]), ["/t/libyew.rlib", "/u/libyew.rmeta"].map(PathBuf::from));
+    }
 }

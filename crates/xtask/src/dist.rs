@@ -31,7 +31,7 @@ pub(crate) fn build(project: &Project, profile: Profile, dist: &Path) -> Result<
     // Files such as the icon keep their names.
     files::copy_all(&project.web().join("public"), &staging)?;
     files::copy_all(&project.root().join("lessons"), &staging.join("lessons"))?;
-    if profile == Profile::Release {
+    if profile != Profile::Dev {
         offline::write_service_worker(project, &staging)?;
         // The page does not need them offline.
         licenses::write(project, &staging)?;

@@ -64,7 +64,11 @@ fn lints() -> Finding {
 
 fn wasm_library() -> Finding {
     let name = "Wasm standard library";
+    if wasm_std::is_installed() {
+        return here(name, format!("the toolchain's target {}", wasm_std::TARGET));
+    }
     match wasm_std::providers().next() {
+        Some(Provider::Rustup) => provided(name, format!("will be installed: rustup target add {}", wasm_std::TARGET)),
         Some(Provider::Toolchain) => here(name, "built from the toolchain's sources".into()),
         Some(provider) => provided(name, format!("built once, with sources from {}", provider.name())),
         None => missing(name, wasm_std::ADVICE.into()),

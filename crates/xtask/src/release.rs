@@ -21,7 +21,7 @@ const CHECKSUMS: &str = "SHA256SUMS";
 
 pub(crate) fn run(project: &Project, out: &Path) -> Result<()> {
     let dist = project.work("release");
-    dist::build(project, Profile::Release, &dist)?;
+    dist::build(project, Profile::Publish, &dist)?;
     files::create_folder(out)?;
     let folder = format!("rollscope-{VERSION}");
     let archive = format!("{folder}.zip");

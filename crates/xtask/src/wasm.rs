@@ -1,10 +1,8 @@
 //! Compiles a package to Wasm, generates its JavaScript bindings with wasm-bindgen and optimises it with wasm-opt.
 
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 
-use anyhow::{Context, Result, bail};
-use serde_json::Value;
+use anyhow::{Context, Result};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::command;
@@ -52,8 +50,10 @@ const WASM_OPT_FLAGS: [&str; 13] = [
 pub(crate) enum Profile {
     /// Fast to build, with function names and overflow checks.
     Dev,
-    /// Small and fast, for publishing.
+    /// Small and fast.
     Release,
+    /// Like `Release`, and always with a standard library that is optimised for size.
+    Publish,
 }
 
 impl Profile {
@@ -61,14 +61,14 @@ impl Profile {
     fn cargo_name(self) -> &'static str {
         match self {
             Self::Dev => "dev-web",
-            Self::Release => "release-web",
+            Self::Release | Self::Publish => "release-web",
         }
     }
 
     pub(crate) fn folder_name(self) -> &'static str {
         match self {
             Self::Dev => "dev",
-            Self::Release => "release",
+            Self::Release | Self::Publish => "release",
         }
     }
 }
@@ -90,7 +90,7 @@ pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compil
     stamp::once(&folder, &inputs, || {
         files::recreate_folder(&folder)?;
         bind(module, compiled, &folder)?;
-        if profile == Profile::Release {
+        if profile != Profile::Dev {
             optimise(project, &folder.join(format!("{}_bg.wasm", module.name)))?;
         }
         Ok(())
@@ -100,26 +100,10 @@ pub(crate) fn finish(project: &Project, module: Module, profile: Profile, compil
 
 /// Returns the path of the Wasm file.
 pub(crate) fn compile(project: &Project, module: Module, profile: Profile) -> Result<PathBuf> {
-    let mut cargo = wasm_std::cargo_rustc(project)?;
-    cargo.args(["--package", module.package]).args(module.target);
-    cargo.args(["--profile", profile.cargo_name(), "--message-format=json-render-diagnostics"]).stderr(Stdio::inherit());
-    let output = cargo.output().context("cannot start cargo")?;
-    if !output.status.success() {
-        bail!("{} does not compile", module.package);
-    }
-    let messages = String::from_utf8_lossy(&output.stdout);
-    wasm_file(&messages).with_context(|| format!("{} has neither a binary nor a cdylib", module.package))
-}
-
-/// Finds the Wasm file in Cargo's messages, which are one JSON object per line.
-fn wasm_file(messages: &str) -> Option<PathBuf> {
-    messages
-        .lines()
-        .filter_map(|line| serde_json::from_str::<Value>(line).ok())
-        .filter_map(|message| message["filenames"].as_array().cloned())
-        .flatten()
-        .filter_map(|file| file.as_str().map(PathBuf::from))
-        .find(|path| path.extension().is_some_and(|extension| extension == "wasm"))
+    let mut cargo = wasm_std::cargo_rustc(project, profile)?;
+    cargo.args(["--package", module.package, "--profile", profile.cargo_name()]).args(module.target);
+    let mut compiled = command::artifacts(&mut cargo, &["wasm"]).with_context(|| format!("{} does not compile", module.package))?;
+    compiled.pop().with_context(|| format!("{} has neither a binary nor a cdylib", module.package))
 }
 
 fn bind(module: Module, compiled: &Path, folder: &Path) -> Result<()> {
@@ -138,19 +122,4 @@ fn optimise(project: &Project, module: &Path) -> Result<()> {
     let mut wasm_opt = node::program(project, "binaryen/bin/wasm-opt");
     wasm_opt.args(WASM_OPT_FLAGS).arg(module).arg("-o").arg(module);
     command::run_logged(project, &format!("wasm-opt {}", module.file_name().unwrap_or_default().display()), &mut wasm_opt)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_wasm_file_is_found_among_cargos_messages() {
-        let messages = r#"{"reason":"compiler-artifact","filenames":["/t/libyew.rlib"]}
-{"reason":"compiler-artifact","filenames":["/t/rollscope-web.wasm"]}
-{"reason":"build-finished","success":true}
-"#;
-        assert_eq!(wasm_file(messages), Some(PathBuf::from("/t/rollscope-web.wasm")));
-        assert_eq!(wasm_file("{}\nnot json"), None);
-    }
 }

@@ -1,7 +1,7 @@
-//! Builds the standard library for `wasm32-unknown-unknown` from its sources, into a private sysroot.
+//! Provides the standard library for `wasm32-unknown-unknown`: the toolchain's own, or one built from its sources into a private sysroot.
 //!
-//! The prebuilt library is optimised for speed, and would take the page over its budget. The sources come from rustup, or from
-//! conda-forge or Debian, so a machine without access to rustup's servers can build the page, too.
+//! Releases always build it, optimised for size. The sources come from rustup, or from conda-forge or Debian, so a machine without access
+//! to rustup's servers can build the page, too.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,6 +13,7 @@ use crate::debian;
 use crate::files;
 use crate::project::Project;
 use crate::stamp::{self, Inputs};
+use crate::wasm::Profile;
 
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 /// The folder of the sources within an installation of Rust.
@@ -69,8 +70,32 @@ impl Provider {
     }
 }
 
-/// Returns a command that compiles a package to Wasm. Builds the standard library first, unless that is up to date.
-pub(crate) fn cargo_rustc(project: &Project) -> Result<Command> {
+/// Returns whether the toolchain has the target, as after `rustup target add`.
+pub(crate) fn is_installed() -> bool {
+    let folder = command::output(Command::new("rustc").args(["--print", "target-libdir", "--target", TARGET]));
+    folder.and_then(|folder| files::with_extension(Path::new(&folder), "rlib")).is_ok_and(|libraries| !libraries.is_empty())
+}
+
+/// Returns a command that compiles a package to Wasm.
+pub(crate) fn cargo_rustc(project: &Project, profile: Profile) -> Result<Command> {
+    if profile == Profile::Publish {
+        return with_own_library(project);
+    }
+    if !is_installed() {
+        if providers().next() != Some(Provider::Rustup) {
+            return with_own_library(project);
+        }
+        // rustup has to download something in any case, and the target needs no building.
+        println!("  rustup target add {TARGET}");
+        command::run(Command::new("rustup").args(["target", "add", TARGET]))?;
+    }
+    let mut cargo = command::cargo(project);
+    cargo.args(["rustc", "--target", TARGET, "--target-dir"]).arg(project.wasm_target());
+    Ok(cargo)
+}
+
+/// Builds the standard library, unless it is up to date, and returns a command that uses it.
+fn with_own_library(project: &Project) -> Result<Command> {
     let compiler = find_compiler(project)?;
     let sysroot = project.work("wasm-sysroot");
     let inputs = Inputs::default().text(&version(compiler.rustc)?).text(include_str!("wasm_std.rs"));
@@ -78,10 +103,6 @@ pub(crate) fn cargo_rustc(project: &Project) -> Result<Command> {
     let mut cargo = compiler.cargo(project, "rustc", &[&format!("--sysroot={}", sysroot.display())]);
     cargo.arg("--target-dir").arg(project.wasm_target());
     Ok(cargo)
-}
-
-pub(crate) fn compiler_version(project: &Project) -> Result<String> {
-    version(find_compiler(project)?.rustc)
 }
 
 fn find_compiler(project: &Project) -> Result<Compiler> {
@@ -104,8 +125,7 @@ impl Compiler {
     fn cargo(&self, project: &Project, subcommand: &str, flags: &[&str]) -> Command {
         // Panic messages contain paths, which should be the same on all machines.
         let short_paths = format!("--remap-path-prefix={}=library", self.library.display());
-        // Only v0 symbol names distinguish the instances of a generic function.
-        let flags = [flags, &["-Csymbol-mangling-version=v0", &short_paths]].concat();
+        let flags = [flags, &[short_paths.as_str()]].concat();
         let mut cargo = command::cargo(project);
         cargo.args([subcommand, "--target", TARGET]).env("RUSTC", self.rustc).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
         // Debian's compiler must not load the libraries of rustup's.
@@ -122,12 +142,21 @@ impl Compiler {
         cargo.args(["--release", "--locked", "--package", "std", "--features", "optimize_for_size"]);
         cargo.arg("--manifest-path").arg(self.library.join("Cargo.toml")).arg("--target-dir").arg(&build);
         // The standard library uses unstable features. Set this for no other command.
-        command::run_logged(project, "Wasm standard library", cargo.env("RUSTC_BOOTSTRAP", "1"))?;
-        for path in files::with_extension(&build.join(TARGET).join("release/deps"), "rlib")? {
-            files::copy(&path, &installed.join(path.file_name().context("a listed file has a name")?))?;
+        cargo.env("RUSTC_BOOTSTRAP", "1");
+        let libraries = command::artifacts(&mut cargo, &["rlib", "rmeta"])
+            .with_context(|| format!("cannot build the standard library; after `rustup target add {TARGET}`, only releases need to"))?;
+        // The others belong to build scripts.
+        for path in libraries.iter().filter(|path| path.iter().any(|folder| folder == TARGET)) {
+            files::copy(path, &installed.join(name_without_hash(path)))?;
         }
         Ok(())
     }
+}
+
+/// Cargo reports `libstd.rlib` with `libstd-1a2b.rmeta`, but rustc pairs the files of a library by their name.
+fn name_without_hash(library: &Path) -> PathBuf {
+    let stem = library.file_stem().unwrap_or_default().to_string_lossy();
+    Path::new(stem.split('-').next().unwrap_or_default()).with_extension(library.extension().unwrap_or_default())
 }
 
 fn toolchain_root() -> Result<PathBuf> {
