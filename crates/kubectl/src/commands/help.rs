@@ -1,4 +1,4 @@
-//! `kubectl help` and `--help`. Lists only what is modelled. Commands have kubectl's descriptions, flags have our own.
+//! `kubectl help` and `--help`. Lists only what is modelled, in our own words.
 
 use super::{COMMANDS, Command, subcommands};
 use crate::context::Context;
@@ -7,16 +7,12 @@ use crate::flag_notes::note;
 use crate::flags::{Call, FlagType, GLOBAL};
 use crate::outcome::Outcome;
 
-/// kubectl's groups of commands. Commands that are not modelled are missing.
-const GROUPS: [(&str, &[&str]); 8] = [
-    ("Basic Commands (Beginner)", &["create", "set"]),
-    ("Basic Commands (Intermediate)", &["explain", "get", "edit", "delete"]),
-    ("Deploy Commands", &["rollout", "scale", "autoscale"]),
-    ("Cluster Management Commands", &["cordon", "uncordon", "drain", "taint"]),
-    ("Troubleshooting and Debugging Commands", &["describe", "events"]),
-    ("Advanced Commands", &["apply", "patch", "wait"]),
-    ("Settings Commands", &["label", "annotate"]),
-    ("Other Commands", &["api-resources", "api-versions", "config", "version"]),
+const GROUPS: [(&str, &[&str]); 5] = [
+    ("Deployments", &["rollout", "set", "scale", "autoscale"]),
+    ("Reading objects", &["get", "describe", "events", "wait"]),
+    ("Changing objects", &["apply", "create", "edit", "patch", "label", "annotate", "delete"]),
+    ("Nodes", &["cordon", "uncordon", "drain", "taint"]),
+    ("The API and kubectl", &["explain", "api-resources", "api-versions", "config", "version"]),
 ];
 
 /// Runs `kubectl help [command]`.
@@ -39,16 +35,15 @@ pub(super) fn print_help(context: &mut Context<'_>, command: Option<&Command>) -
 }
 
 fn print_overview(context: &mut Context<'_>) {
-    context.println("kubectl controls the Kubernetes cluster manager.");
-    context.println("\n Find more information at: https://kubernetes.io/docs/reference/kubectl/");
+    context.println("kubectl reads and changes the objects of the simulated cluster.");
     for (title, names) in GROUPS {
         context.println(format!("\n{title}:"));
         for command in names.iter().filter_map(|name| COMMANDS.iter().find(|command| command.path == *name)) {
             context.println(format!("  {:<15} {}", command.path, command.about));
         }
     }
-    context
-        .println("\nUsage:\n  kubectl [flags] [options]\n\nUse \"kubectl <command> --help\" for more information about a given command.");
+    context.println("\n\"kubectl COMMAND --help\" lists the flags of a command.");
+    context.println("The manual of the real kubectl: https://kubernetes.io/docs/reference/kubectl/");
 }
 
 fn print_command(context: &mut Context<'_>, command: &Command) {
