@@ -1,80 +1,55 @@
 //! Formats ages as kubectl does, and parses durations as Go does.
 
+use rollscope_api::go_text::quote;
 use std::time::Duration;
 
-/// Formats nanoseconds in one or two units: `9s`, `2m5s`, `3h10m`, `4d`. Models `duration.HumanDuration`
-/// (k8s.io/apimachinery/pkg/util/duration).
+/// The units of ages: the letter, the length in seconds, the count from which the unit is used, and the count from which the next smaller
+/// unit is left out. Minutes start at `2m`, and seconds are shown up to `9m59s`.
+const AGE_UNITS: [(char, i64, i64, i64); 5] =
+    [('y', 365 * 86_400, 2, 8), ('d', 86_400, 2, 8), ('h', 3600, 3, 8), ('m', 60, 2, 10), ('s', 1, 0, 0)];
+
+/// Formats nanoseconds in one or two units: `9s`, `2m5s`, `3h10m`, `4d`. Gives the results of `duration.HumanDuration`.
 pub fn human_duration(nanoseconds: i64) -> String {
     let seconds = nanoseconds / 1_000_000_000;
-    if seconds < -1 {
-        return "<invalid>".into();
-    }
-    if seconds < 0 {
-        return "0s".into();
-    }
-    let two_units = |large: i64, large_unit: char, small: i64, small_unit: char| {
-        if small == 0 { format!("{large}{large_unit}") } else { format!("{large}{large_unit}{small}{small_unit}") }
-    };
-    let (minutes, hours) = (seconds / 60, seconds / 3600);
-    match (seconds, minutes, hours) {
-        (s, _, _) if s < 120 => format!("{s}s"),
-        (s, m, _) if m < 10 => two_units(m, 'm', s % 60, 's'),
-        (_, m, _) if m < 180 => format!("{m}m"),
-        (_, m, h) if h < 8 => two_units(h, 'h', m % 60, 'm'),
-        (_, _, h) if h < 48 => format!("{h}h"),
-        (_, _, h) if h < 192 => two_units(h / 24, 'd', h % 24, 'h'),
-        (_, _, h) if h < 24 * 365 * 2 => format!("{}d", h / 24),
-        (_, _, h) if h < 24 * 365 * 8 => two_units(h / 24 / 365, 'y', h / 24 % 365, 'd'),
-        (_, _, h) => format!("{}y", h / 24 / 365),
-    }
+    let mut units = AGE_UNITS.iter().skip_while(|(_, length, from, _)| seconds < from * length);
+    let Some((letter, length, _, alone_from)) = units.next() else { return if seconds == -1 { "0s" } else { "<invalid>" }.into() };
+    let (count, rest) = (seconds / length, seconds % length);
+    let smaller = units.next().filter(|(_, length, ..)| count < *alone_from && rest >= *length);
+    format!("{count}{letter}{}", smaller.map(|(letter, length, ..)| format!("{}{letter}", rest / length)).unwrap_or_default())
 }
 
-/// Parses a duration such as `1s`, `1m30s`, `500ms`, `1.5h` or `-2s`. Errors have Go's text. Models `time.ParseDuration`.
+/// Parses a duration such as `1s`, `1m30s`, `500ms`, `1.5h` or `-2s`. Errors have the text of Go's `time.ParseDuration`.
 ///
 /// Returns the sign separately, because a `Duration` has none: `true` means negative.
 pub(crate) fn parse_duration(text: &str) -> Result<(Duration, bool), String> {
-    let quoted = rollscope_api::go_text::quote(text);
-    let invalid = || format!("time: invalid duration {quoted}");
-    let (negative, mut rest) = match text.strip_prefix('-') {
-        Some(rest) => (true, rest),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
+    let is_numeric = |c: char| c == '.' || c.is_ascii_digit();
+    let terms = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let numbers = terms.split(|c| !is_numeric(c)).filter(|number| !number.is_empty());
+    let units = terms.split(is_numeric).filter(|unit| !unit.is_empty()).chain([""]);
+    let total = match terms {
+        "0" => return Ok((Duration::ZERO, false)),
+        _ if !terms.starts_with(is_numeric) => Err(INVALID.to_string()),
+        _ => numbers.zip(units).try_fold(0_i64, |sum, term| sum.checked_add(term_nanoseconds(term)?).ok_or_else(|| INVALID.to_string())),
     };
-    if rest == "0" {
-        return Ok((Duration::ZERO, false));
-    }
-    if rest.is_empty() {
-        return Err(invalid());
-    }
-    let mut sum: u128 = 0;
-    while !rest.is_empty() {
-        let digits = rest.len() - rest.trim_start_matches(|c: char| c.is_ascii_digit()).len();
-        let (whole, after) = rest.split_at(digits);
-        let (fraction, after) = match after.strip_prefix('.') {
-            Some(after) => after.split_at(after.len() - after.trim_start_matches(|c: char| c.is_ascii_digit()).len()),
-            None => ("", after),
-        };
-        if whole.is_empty() && fraction.is_empty() {
-            return Err(invalid());
+    let total = total.map_err(|problem| format!("time: {problem} duration {}", quote(text)))?;
+    Ok((Duration::from_nanos(total.unsigned_abs()), text.starts_with('-')))
+}
+
+const INVALID: &str = "invalid";
+
+/// Converts one number with its unit: 1.25 s are 125 * 1,000,000,000 / 100 ns.
+fn term_nanoseconds((number, unit): (&str, &str)) -> Result<i64, String> {
+    let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
+    match unit_nanoseconds(unit) {
+        _ if number == "." || number.starts_with("..") => Err(INVALID.into()),
+        _ if unit.is_empty() || decimals.contains('.') => Err("missing unit in".into()),
+        None => Err(format!("unknown unit {} in", quote(unit))),
+        Some(scale) => {
+            let decimals = &decimals[..decimals.len().min(18)];
+            let scaled = [whole, decimals].concat().parse().ok().and_then(|digits| scale.checked_mul(digits));
+            scaled.and_then(|scaled| (scaled / 10_u128.pow(decimals.len() as u32)).try_into().ok()).ok_or_else(|| INVALID.into())
         }
-        let unit_length = after.len() - after.trim_start_matches(|c: char| c != '.' && !c.is_ascii_digit()).len();
-        let (unit, after) = after.split_at(unit_length);
-        if unit.is_empty() {
-            return Err(format!("time: missing unit in duration {quoted}"));
-        }
-        let scale = unit_nanoseconds(unit)
-            .ok_or_else(|| format!("time: unknown unit {} in duration {quoted}", rollscope_api::go_text::quote(unit)))?;
-        let whole_value: u128 = if whole.is_empty() { 0 } else { whole.parse().map_err(|_| invalid())? };
-        let fraction_nanoseconds =
-            fraction.bytes().take(18).fold((0, scale), |(sum, unit), digit| (sum + u128::from(digit - b'0') * unit / 10, unit / 10));
-        sum = whole_value
-            .checked_mul(scale)
-            .and_then(|n| n.checked_add(fraction_nanoseconds.0))
-            .and_then(|n| n.checked_add(sum))
-            .ok_or_else(invalid)?;
-        rest = after;
     }
-    let nanoseconds = u64::try_from(sum).ok().filter(|n| i64::try_from(*n).is_ok()).ok_or_else(invalid)?;
-    Ok((Duration::from_nanos(nanoseconds), negative))
 }
 
 fn unit_nanoseconds(unit: &str) -> Option<u128> {

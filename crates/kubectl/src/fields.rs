@@ -1,8 +1,14 @@
 //! Reads fields of objects. A missing field reads as the zero value of its type, as in Go's structs.
 
 use rollscope_api::time::Time;
-use rollscope_api::value::{Data, Value};
+use rollscope_api::value::{Data, Position, Value};
 use rollscope_cluster::time::SimTime;
+
+pub(crate) static NULL: Value = Value { data: Data::Null, at: Position::NONE, key_at: Position::NONE };
+
+pub(crate) fn at<'a>(value: &'a Value, path: &[&str]) -> &'a Value {
+    value.at_path(path).unwrap_or(&NULL)
+}
 
 pub(crate) fn text<'a>(value: &'a Value, path: &[&str]) -> &'a str {
     value.at_path(path).and_then(Value::as_str).unwrap_or_default()

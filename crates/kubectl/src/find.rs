@@ -8,7 +8,7 @@ use crate::error::CommandError;
 use crate::fields;
 use crate::flags::Call;
 use crate::manifests;
-use crate::resources::{mapping_for, replace_aliases, split_resource_argument};
+use crate::resources::{ALL, mapping_for};
 use crate::selectors;
 use rollscope_api::errors::ApiError;
 use rollscope_api::value::Value;
@@ -67,115 +67,76 @@ impl Found {
 const MISSING_RESOURCE: &str = "You must provide one or more resources by argument or filename.\n\
 Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
-/// The arguments, sorted into types (`deploy`), names (`web`) and pairs of both (`deploy/web`).
-#[derive(Debug, Default)]
-struct Selection {
-    types: Vec<String>,
-    names: Vec<String>,
-    tuples: Vec<(String, String)>,
+const MIXED_FORMS: &str = "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
+(e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
+const SEVERAL_TYPES: &str = "you may only specify a single resource type";
+
+/// The forms that a command's arguments can have.
+enum Form<'a> {
+    Empty,
+    /// `deploy,rs` or `all`
+    Types(Vec<&'a str>),
+    /// `deploy web api`
+    Names(&'a str, &'a [String]),
+    /// `deploy/web rs/api`. `deploy,rs web` is short for `deploy/web rs/web`.
+    Pairs(Vec<(&'a str, &'a str)>),
 }
 
-/// Looks up the objects of a command. Fails if the arguments are invalid; missing objects are in `Found::errors`. Models `Builder.Do`.
+/// Looks up the objects of a command. Fails if the arguments are invalid; missing objects are in `Found::errors`.
 pub(crate) fn find(context: &Context<'_>, call: &Call, query: Query<'_>) -> Result<Found, CommandError> {
-    let selection = parse_args(query.args)?;
-    if call.has("filename") {
-        manifests::check_paths(call)?;
-        if !query.args.is_empty() {
-            return Err(CommandError::new(
-                "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
-            ));
-        }
-        return Ok(manifests::find(context, call));
-    }
-    let selector = call.text("selector").trim();
-    let field_selector = call.text("field-selector").trim();
-    if query.select_all && !(selector.is_empty() && field_selector.is_empty()) {
-        return Err(CommandError::new("setting 'all' parameter but found a non empty selector. "));
-    }
-    let all = query.select_all
-        || (query.type_means_all && selection.names.is_empty() && selection.tuples.is_empty() && !selection.types.is_empty());
-    if all || !selector.is_empty() || !field_selector.is_empty() {
-        return by_selector(context, call, query, &selection);
-    }
-    if !selection.tuples.is_empty() {
-        return by_tuple(context, call, query, &selection.tuples);
-    }
-    if !selection.names.is_empty() {
-        return by_name(context, call, query, &selection);
-    }
-    for name in &selection.types {
-        mapping_for(name)?;
-    }
-    Err(CommandError::new(if selection.types.is_empty() {
-        MISSING_RESOURCE
-    } else {
-        "resource(s) were provided, but no name was specified"
+    let form = Form::of(query.args).map_err(CommandError::new)?;
+    manifests::check_paths(call)?;
+    let has_selector = ["selector", "field-selector"].iter().any(|flag| !call.text(flag).trim().is_empty());
+    let selects = has_selector || query.select_all || (query.type_means_all && matches!(form, Form::Types(_)));
+    Err(CommandError::new(match (form, selects) {
+        (Form::Empty, _) if call.has("filename") => return Ok(manifests::find(context, call)),
+        _ if call.has("filename") => "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
+        _ if query.select_all && has_selector => "setting 'all' parameter but found a non empty selector. ",
+        (Form::Empty, true) => "at least one resource must be specified to use a selector",
+        (Form::Empty, false) => MISSING_RESOURCE,
+        (Form::Types(types), true) if query.single_type && types.len() > 1 => SEVERAL_TYPES,
+        (Form::Types(types), true) => return Ok(list_all(context, call, query, resources(&types)?)),
+        (Form::Types(types), false) => resources(&types).map(|_| "resource(s) were provided, but no name was specified")?,
+        (Form::Names(..), true) => "name cannot be provided when a selector is specified",
+        (Form::Names("all", _), false) => "you must specify only one resource",
+        (Form::Names(kind, names), false) => return get_all(context, call, query, names.iter().map(|name| (kind, &**name)).collect()),
+        (Form::Pairs(_), true) => "selectors and the all flag cannot be used when passing resource/name arguments",
+        (Form::Pairs(pairs), false) => return get_all(context, call, query, pairs),
     }))
 }
 
-/// Models `ResourceTypeOrNameArgs`.
-fn parse_args(args: &[String]) -> Result<Selection, CommandError> {
-    let args = normalize(args);
-    let slashes = args.iter().filter(|arg| arg.contains('/')).count();
-    if slashes > 0 {
-        if slashes != args.len() {
-            return Err(CommandError::new(
-                "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
-                 (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
-            ));
-        }
-        let tuples: Result<Vec<_>, CommandError> = args.iter().map(|arg| split_tuple(arg)).collect();
-        return Ok(Selection { tuples: tuples?, ..Selection::default() });
-    }
-    let Some((first, names)) = args.split_first() else { return Ok(Selection::default()) };
-    Ok(Selection { types: split_resource_argument(&replace_aliases(first)), names: names.to_vec(), tuples: Vec::new() })
-}
-
-/// Expands `a,b x y` to `a/x a/y b/x b/y`. Models `normalizeMultipleResourcesArgs`.
-fn normalize(args: &[String]) -> Vec<String> {
-    if let [first, names @ ..] = args
-        && !names.is_empty()
-    {
-        let types = split_resource_argument(first);
-        if types.len() > 1 {
-            return types.iter().flat_map(|resource| names.iter().map(move |name| format!("{resource}/{name}"))).collect();
-        }
-    }
-    args.to_vec()
-}
-
-/// Models `splitResourceTypeName`.
-fn split_tuple(argument: &str) -> Result<(String, String), CommandError> {
-    match argument.split('/').collect::<Vec<_>>()[..] {
-        [resource, name] if !resource.is_empty() && !name.is_empty() && split_resource_argument(resource).len() == 1 => {
-            Ok((resource.into(), name.into()))
-        }
-        [_, _] => Err(CommandError::new("arguments in resource/name form must have a single resource and name")),
-        _ => Err(CommandError::new("arguments in resource/name form may not have more than one slash")),
+impl Form<'_> {
+    fn of(args: &[String]) -> Result<Form<'_>, &'static str> {
+        let [first, names @ ..] = args else { return Ok(Form::Empty) };
+        let types = distinct(first.split(','));
+        let pairs: Vec<(&str, &str)> = match (&types[..], names, args.iter().any(|arg| arg.contains('/'))) {
+            (_, [], false) => {
+                return Ok(Form::Types(distinct(types.iter().flat_map(|&kind| if kind == "all" { ALL } else { kind }.split(',')))));
+            }
+            ([kind], _, false) => return Ok(Form::Names(kind, names)),
+            ([_], _, true) | (_, [], true) => args.iter().map(|arg| arg.split_once('/')).collect::<Option<_>>().ok_or(MIXED_FORMS)?,
+            _ => types.iter().flat_map(|kind| names.iter().map(|name| (*kind, name.as_str()))).collect(),
+        };
+        let flaw = pairs.iter().find_map(|(kind, name)| match kind.contains('/') || name.contains('/') {
+            true => Some("arguments in resource/name form may not have more than one slash"),
+            false => (kind.is_empty() || name.is_empty() || distinct(kind.split(',')).len() > 1)
+                .then_some("arguments in resource/name form must have a single resource and name"),
+        });
+        flaw.map_or(Ok(Form::Pairs(pairs)), Err)
     }
 }
 
-/// Models `visitBySelector`.
-fn by_selector(context: &Context<'_>, call: &Call, query: Query<'_>, selection: &Selection) -> Result<Found, CommandError> {
-    if !selection.names.is_empty() {
-        return Err(CommandError::new("name cannot be provided when a selector is specified"));
-    }
-    if !selection.tuples.is_empty() {
-        return Err(CommandError::new("selectors and the all flag cannot be used when passing resource/name arguments"));
-    }
-    if selection.types.is_empty() {
-        return Err(CommandError::new("at least one resource must be specified to use a selector"));
-    }
-    if selection.types.len() > 1 && query.single_type {
-        return Err(CommandError::new("you may only specify a single resource type"));
-    }
-    let mut types: Vec<Resource> = Vec::new();
-    for name in &selection.types {
-        let resource = mapping_for(name)?;
-        if !types.contains(&resource) {
-            types.push(resource);
-        }
-    }
+fn distinct<T: Copy + Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut seen = std::collections::BTreeSet::new();
+    items.into_iter().filter(|item| seen.insert(*item)).collect()
+}
+
+fn resources(types: &[&str]) -> Result<Vec<Resource>, CommandError> {
+    types.iter().map(|name| mapping_for(name)).collect()
+}
+
+fn list_all(context: &Context<'_>, call: &Call, query: Query<'_>, types: Vec<Resource>) -> Found {
+    let types = distinct(types);
     let mut found = Found { listed: true, types: types.clone(), ..Found::default() };
     for resource in types {
         match selectors::list(context, call, resource, (!query.all_namespaces).then(|| call.namespace())) {
@@ -183,7 +144,7 @@ fn by_selector(context: &Context<'_>, call: &Call, query: Query<'_>, selection: 
             Err(error) => found.errors.push(error),
         }
     }
-    Ok(found)
+    found
 }
 
 fn info_of(resource: Resource, object: Value) -> Info {
@@ -191,32 +152,17 @@ fn info_of(resource: Resource, object: Value) -> Info {
     Info { resource, namespace, name, object, from_manifest: false }
 }
 
-/// Models `visitByResource`.
-fn by_tuple(context: &Context<'_>, call: &Call, query: Query<'_>, tuples: &[(String, String)]) -> Result<Found, CommandError> {
-    let mut wanted = Vec::new();
-    for (resource, name) in tuples {
-        wanted.push((mapping_for(resource)?, name.as_str()));
+fn get_all(context: &Context<'_>, call: &Call, query: Query<'_>, pairs: Vec<(&str, &str)>) -> Result<Found, CommandError> {
+    let (types, names): (Vec<&str>, Vec<&str>) = pairs.into_iter().unzip();
+    let wanted = resources(&types)?;
+    if query.single_type && wanted.iter().any(|resource| *resource != wanted[0]) {
+        return Err(CommandError::new(SEVERAL_TYPES));
     }
-    if query.single_type && wanted.iter().any(|(resource, _)| *resource != wanted[0].0) {
-        return Err(CommandError::new("you may only specify a single resource type"));
-    }
-    get_all(context, call, query, &wanted)
-}
-
-/// Models `visitByName`.
-fn by_name(context: &Context<'_>, call: &Call, query: Query<'_>, selection: &Selection) -> Result<Found, CommandError> {
-    let [only] = &selection.types[..] else { return Err(CommandError::new("you must specify only one resource")) };
-    let resource = mapping_for(only)?;
-    let wanted: Vec<(Resource, &str)> = selection.names.iter().map(|name| (resource, name.as_str())).collect();
-    get_all(context, call, query, &wanted)
-}
-
-fn get_all(context: &Context<'_>, call: &Call, query: Query<'_>, wanted: &[(Resource, &str)]) -> Result<Found, CommandError> {
-    if query.all_namespaces && wanted.iter().any(|(resource, _)| resource.info().namespaced) {
+    if query.all_namespaces && wanted.iter().any(|resource| resource.info().namespaced) {
         return Err(CommandError::new("a resource cannot be retrieved by name across all namespaces"));
     }
     let mut found = Found { single: wanted.len() == 1, ..Found::default() };
-    for &(resource, name) in wanted {
+    for (resource, name) in wanted.into_iter().zip(names) {
         let namespace = if resource.info().namespaced { call.namespace() } else { "" };
         let object = if query.names_only { Ok(Value::null()) } else { get(context, resource, namespace, name) };
         match object {

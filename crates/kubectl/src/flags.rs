@@ -96,21 +96,40 @@ pub(crate) fn parse(path: &str, tables: &[&[Flag]], words: &[String]) -> Result<
     let mut call = Call { path: path.to_string(), ..Call::default() };
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
-        let parsed = if word == "--" {
-            call.args_before_dash = Some(call.args.len());
-            call.args.extend(rest.by_ref().cloned());
-            Ok(())
-        } else if let Some(long) = word.strip_prefix("--") {
-            call.parse_long(tables, word, long, &mut rest)
-        } else if word.starts_with('-') && word.len() > 1 {
-            call.parse_letters(tables, &word[1..], &mut rest)
-        } else {
-            call.args.push(word.clone());
-            Ok(())
-        };
-        parsed.map_err(|message| flag_error(path, tables, &message))?;
+        match word.as_bytes() {
+            b"--" if call.args_before_dash.is_none() => call.args_before_dash = Some(call.args.len()),
+            [b'-', _, ..] if call.args_before_dash.is_none() => {
+                call.add_flags(tables, word, &mut rest).map_err(|message| flag_error(path, tables, &message))?;
+            }
+            _ => call.args.push(word.clone()),
+        }
     }
     Ok(call)
+}
+
+/// One flag as it is written in a word.
+struct Mention<'a> {
+    flag: Option<&'a Flag>,
+    /// The word from this flag's name on, without any `=value` of a long name.
+    written: &'a str,
+    /// The value, if the word contains it.
+    value: Option<&'a str>,
+}
+
+/// Splits a word into its flags. `--name=value` has one; in `-wlapp=web`, letters are flags until one has a value.
+fn mentions<'a>(tables: &[&'a [Flag]], word: &'a str) -> Vec<Mention<'a>> {
+    if let Some(long) = word.strip_prefix("--") {
+        let (name, value) = long.split_once('=').unzip();
+        let written = name.unwrap_or(long);
+        return vec![Mention { flag: find_flag(tables, |flag| flag.name == written), written, value }];
+    }
+    let letters = word.char_indices().skip(1).map(|(at, letter)| {
+        let (flag, after) = (find_flag(tables, |flag| flag.letter == Some(letter)), &word[at + letter.len_utf8()..]);
+        let attached = Some(after).filter(|after| !after.is_empty() && flag.is_some_and(Flag::takes_value));
+        Mention { flag, written: &word[at..], value: after.strip_prefix('=').or(attached) }
+    });
+    let switches = letters.clone().take_while(|mention| mention.value.is_none()).count();
+    letters.take(switches + 1).collect()
 }
 
 /// Flags of kubectl that are not modelled: they choose clusters, users or files, or other ways to apply.
@@ -170,42 +189,20 @@ fn flag_error(path: &str, tables: &[&[Flag]], message: &str) -> CommandError {
 }
 
 impl Call {
-    fn parse_long(&mut self, tables: &[&[Flag]], word: &str, long: &str, rest: &mut std::slice::Iter<'_, String>) -> Result<(), String> {
-        let (name, value) = match long.split_once('=') {
-            Some((name, value)) => (name, Some(value)),
-            None => (long, None),
-        };
-        if name.is_empty() || name.starts_with('-') {
-            return Err(format!("bad flag syntax: {word}"));
-        }
-        let flag = find_flag(tables, |flag| flag.name == name).ok_or_else(|| format!("unknown flag: --{name}"))?;
-        let value = match (value, default_value(flag.flag_type)) {
-            (Some(value), _) => value.to_string(),
-            (None, Some(value)) => value.to_string(),
-            (None, None) => rest.next().cloned().ok_or_else(|| format!("flag needs an argument: --{name}"))?,
-        };
-        self.set(flag, &value)
-    }
-
-    fn parse_letters(&mut self, tables: &[&[Flag]], letters: &str, rest: &mut std::slice::Iter<'_, String>) -> Result<(), String> {
-        let mut left = letters;
-        while let Some(letter) = left.chars().next() {
-            let after = &left[letter.len_utf8()..];
-            let flag = find_flag(tables, |flag| flag.letter == Some(letter))
-                .ok_or_else(|| format!("unknown shorthand flag: {} in -{left}", go_quote_rune(letter)))?;
-            if let Some(value) = after.strip_prefix('=') {
-                return self.set(flag, value);
-            }
-            if let Some(value) = default_value(flag.flag_type) {
-                self.set(flag, value)?;
-                left = after;
-                continue;
-            }
-            if !after.is_empty() {
-                return self.set(flag, after);
-            }
-            let value = rest.next().ok_or_else(|| format!("flag needs an argument: {} in -{left}", go_quote_rune(letter)))?;
-            return self.set(flag, value);
+    /// Sets the flags of one word. The last of them may take the next word as its value.
+    fn add_flags(&mut self, tables: &[&[Flag]], word: &str, rest: &mut std::slice::Iter<'_, String>) -> Result<(), String> {
+        for Mention { flag, written, value } in mentions(tables, word) {
+            let shown = || match written.chars().next().filter(|_| !word.starts_with("--")) {
+                Some(letter) => format!("{} in -{written}", go_quote_rune(letter)),
+                None => format!("--{written}"),
+            };
+            let flag = flag.ok_or_else(|| match word.as_bytes() {
+                [_, b'-', b'-' | b'=', ..] => format!("bad flag syntax: {word}"),
+                [_, b'-', ..] => format!("unknown flag: {}", shown()),
+                _ => format!("unknown shorthand flag: {}", shown()),
+            })?;
+            let value = value.or(default_value(flag.flag_type)).or_else(|| rest.next().map(String::as_str));
+            self.set(flag, value.ok_or_else(|| format!("flag needs an argument: {}", shown()))?)?;
         }
         Ok(())
     }

@@ -12,6 +12,7 @@ mod outcome;
 mod process;
 
 // Parsing a command line and completing it.
+mod assignments;
 mod completion;
 mod duration;
 mod flag_notes;

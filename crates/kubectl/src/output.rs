@@ -52,7 +52,7 @@ impl Printer {
         let (format, argument) = output.split_once('=').map_or((output, None), |(format, argument)| (format, Some(argument)));
         let template = || match argument.unwrap_or_else(|| call.text("template")) {
             "" => Err(CommandError::new("template format specified but no template given")),
-            template => JsonPath::parse(template, true),
+            template => JsonPath::parse(template),
         };
         // Letter case matters only for formats with a template.
         let lower = format.to_lowercase();

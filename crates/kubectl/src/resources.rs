@@ -10,7 +10,7 @@ use rollscope_api::value::Value;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
 
 /// The resources of the category `all`, in the server's order.
-const ALL: &str = "pods,services,deployments,replicasets,horizontalpodautoscalers";
+pub(crate) const ALL: &str = "pods,services,deployments,replicasets,horizontalpodautoscalers";
 
 /// Returns the resource with this name, such as `deploy`, `Deployment`, `deployments.apps` or `deployment.v1.apps`.
 pub(crate) fn mapping_for(name: &str) -> Result<Resource, CommandError> {
@@ -52,23 +52,6 @@ fn unknown_resource(resource: &str) -> CommandError {
     }
 }
 
-/// Splits a comma-separated list and removes duplicates. Models `SplitResourceArgument`.
-pub(crate) fn split_resource_argument(argument: &str) -> Vec<String> {
-    let mut parts: Vec<String> = Vec::new();
-    for part in argument.split(',') {
-        if !parts.iter().any(|known| known == part) {
-            parts.push(part.to_string());
-        }
-    }
-    parts
-}
-
-/// Replaces the category `all` by its resources. Models `Builder.ReplaceAliases`.
-pub(crate) fn replace_aliases(argument: &str) -> String {
-    let parts: Vec<String> = split_resource_argument(argument);
-    parts.iter().map(|part| if part == "all" { ALL } else { part.as_str() }).collect::<Vec<_>>().join(",")
-}
-
 /// Returns an object's name with its kind: `deployment.apps/web`. Models `printers.NamePrinter`.
 pub(crate) fn kind_and_name(resource: Resource, object: &Value) -> String {
     let (version, kind) = (text(object, &["apiVersion"]), text(object, &["kind"]));
@@ -101,6 +84,5 @@ mod tests {
             mapping_for("widgets.x.y").map_err(|error| error.text()),
             Err("error: the server doesn't have a resource type \"widgets\"".into())
         );
-        assert_eq!(replace_aliases("all,cm"), format!("{ALL},cm"));
     }
 }

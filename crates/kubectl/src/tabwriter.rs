@@ -1,10 +1,9 @@
-//! Aligns text in columns. Models Go's `text/tabwriter`.
+//! Aligns text in columns. Gives the results of Go's `text/tabwriter`.
 //!
 //! A tab ends a cell; the text after the last tab of a line belongs to no column. A column is as wide as the widest cell in a block of
-//! consecutive lines that have it. Tables also keep their widths from one text to the next, which `kubectl get --watch` needs: this
-//! models the fork github.com/liggitt/tabwriter.
+//! consecutive lines that have it. Tables also keep their widths from one text to the next, which `kubectl get --watch` needs.
 
-/// Columns after these are not aligned, so that hostile text cannot exhaust the stack.
+/// Columns after these are not aligned, which bounds the work for a text with many tabs.
 const MAX_COLUMNS: usize = 100;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,39 +27,18 @@ impl TabWriter {
 
     /// Aligns the cells of a text that consists of whole lines.
     pub(crate) fn align(&mut self, text: &str) -> String {
-        let lines: Vec<Vec<&str>> = text.split('\n').map(|line| line.split('\t').collect()).collect();
-        let mut out = String::with_capacity(text.len() * 2);
-        self.format(&lines, &mut Vec::new(), &mut out);
-        // Remove the line break after the empty last line.
-        out.pop();
-        out
-    }
-
-    /// Formats the blocks of lines that have a cell in the next column, one block at a time. Models `Writer.format`.
-    fn format(&mut self, lines: &[Vec<&str>], widths: &mut Vec<usize>, out: &mut String) {
-        let column = widths.len();
-        if column >= MAX_COLUMNS {
-            return write_lines(lines, widths, out);
-        }
-        let has_cell = |line: &Vec<&str>| column + 1 < line.len();
-        let mut start = 0;
-        let mut index = 0;
-        while index < lines.len() {
-            if !has_cell(&lines[index]) {
-                index += 1;
-                continue;
+        let mut lines: Vec<Vec<String>> = text.split('\n').map(|line| line.split('\t').map(String::from).collect()).collect();
+        let columns = lines.iter().map(Vec::len).max().unwrap_or_default();
+        for column in 0..columns.min(MAX_COLUMNS) {
+            for block in lines.split_mut(|cells| cells.len() <= column + 1) {
+                let Some(longest) = block.iter().map(|cells| cells[column].chars().count()).max() else { continue };
+                let width = self.keep_width(column, self.min_width.max(longest + self.padding));
+                for cell in block.iter_mut().map(|cells| &mut cells[column]) {
+                    cell.extend(std::iter::repeat_n(' ', width - cell.chars().count()));
+                }
             }
-            write_lines(&lines[start..index], widths, out);
-            let end = lines[index..].iter().position(|line| !has_cell(line)).map_or(lines.len(), |length| index + length);
-            let cells = lines[index..end].iter().map(|line| line[column].chars().count() + self.padding);
-            let width = cells.max().unwrap_or_default().max(self.min_width);
-            widths.push(self.keep_width(column, width));
-            self.format(&lines[index..end], widths, out);
-            widths.pop();
-            start = end;
-            index = end;
         }
-        write_lines(&lines[start..], widths, out);
+        lines.iter().map(|cells| cells.concat()).collect::<Vec<_>>().join("\n")
     }
 
     /// Returns the width of a column, which never shrinks if widths are kept.
@@ -71,20 +49,6 @@ impl TabWriter {
         }
         widths[column] = widths[column].max(width);
         widths[column]
-    }
-}
-
-fn write_lines(lines: &[Vec<&str>], widths: &[usize], out: &mut String) {
-    for line in lines {
-        for (i, cell) in line.iter().enumerate() {
-            out.push_str(cell);
-            if i + 1 < line.len()
-                && let Some(width) = widths.get(i)
-            {
-                out.extend(std::iter::repeat_n(' ', width.saturating_sub(cell.chars().count())));
-            }
-        }
-        out.push('\n');
     }
 }
 

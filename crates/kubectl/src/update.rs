@@ -2,7 +2,7 @@
 //!
 //! Models `set.CalculatePatches` (k8s.io/kubectl/pkg/cmd/set/helper.go) and its callers.
 
-use crate::commands::apply::{schema_of, two_way_merge_patch};
+use crate::commands::apply::{Versions, schema_of};
 use crate::context::Context;
 use crate::error::CommandError;
 use crate::find::Info;
@@ -12,7 +12,7 @@ use rollscope_cluster::object::Resource;
 
 /// Returns the strategic merge patch from `before` to `after`. `None` if nothing has changed.
 pub(crate) fn difference(before: &Value, after: &Value, resource: Resource) -> Result<Option<Value>, CommandError> {
-    let patch = two_way_merge_patch(before, after, schema_of(resource)).map_err(CommandError::new)?;
+    let patch = Versions::new(before, after).patch(schema_of(resource)).map_err(CommandError::new)?;
     Ok(patch.as_map().is_some_and(|members| !members.is_empty()).then_some(patch))
 }
 

@@ -4,7 +4,7 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::flags::{Call, Flag, FlagType, flag};
 use crate::outcome::Outcome;
-use crate::resources::replace_aliases;
+use crate::resources::ALL;
 use crate::tabwriter::TabWriter;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
 
@@ -57,7 +57,7 @@ pub(crate) fn api_resources(context: &mut Context<'_>, call: &Call) -> Result<Ou
         let (short, version) = (info.short_names.join(","), info.api_version());
         lines.push_str(&format!("{}\t{short}\t{version}\t{}\t{}", info.plural, info.namespaced, info.kind));
         if wide {
-            let category = if replace_aliases("all").split(',').any(|plural| plural == info.plural) { "all" } else { "" };
+            let category = if ALL.split(',').any(|plural| plural == info.plural) { "all" } else { "" };
             lines.push_str(&format!("\t{}\t{category}", verbs_of(info)));
         }
         lines.push('\n');

@@ -95,23 +95,14 @@ fn options(call: &Call) -> Result<Options, CommandError> {
     if !output.is_empty() && output != "name" {
         return Err(CommandError::new(format!("unexpected -o output mode: {output}. We only support '-o name'")));
     }
-    let mut grace_period = call.int_or("grace-period", -1);
-    let force = call.bool("force");
-    if call.bool("now") {
-        if grace_period != -1 {
-            return Err(CommandError::new("--now and --grace-period cannot be specified together"));
-        }
-        grace_period = 1;
-    }
-    if grace_period == 0 && !force {
-        grace_period = 1;
-    }
-    if force && grace_period < 0 {
-        grace_period = 0;
-    }
-    if force && grace_period > 0 {
-        return Err(CommandError::new("--force and --grace-period greater than 0 cannot be specified together"));
-    }
+    let conflict = |flags: &str| Err(CommandError::new(format!("{flags} cannot be specified together")));
+    let grace_period = match (call.bool("now"), call.bool("force"), call.int_or("grace-period", -1)) {
+        (false, true, ..=0) => 0,
+        (true, false, -1) | (false, false, 0) => 1,
+        (false, false, seconds) => seconds,
+        (true, _, seconds) if seconds != -1 => return conflict("--now and --grace-period"),
+        _ => return conflict("--force and --grace-period greater than 0"),
+    };
     let propagation = match call.text("cascade") {
         "" | "background" | "true" => Propagation::Background,
         "foreground" => Propagation::Foreground,

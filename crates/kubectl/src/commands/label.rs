@@ -1,6 +1,6 @@
 //! `kubectl label` and `kubectl annotate`. Models k8s.io/kubectl/pkg/cmd/label and cmd/annotate.
 
-use crate::commands::set::resources_and_pairs;
+use crate::assignments::{self, Assignments, contradiction, is_assignment};
 use crate::context::Context;
 use crate::dry_run::DryRun;
 use crate::error::{Cause, CommandError};
@@ -41,58 +41,30 @@ struct Changes {
 
 /// Runs `kubectl label`. Models `RunLabel`.
 pub(crate) fn label(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
-    let (resources, pairs) = resources_and_pairs(&call.args, "label")?;
-    let (set, remove) = parse_labels(&pairs)?;
-    run(context, call, &resources, &Changes { target: Target::Labels, set, remove })
+    let (resources, words) = assignments::split(&call.args, "label", is_assignment)?;
+    let given = Assignments::parse(words, |word| {
+        let (_, value) = word.split_once('=')?;
+        let reasons = Some(is_label_value(value).join(";")).filter(|reasons| !reasons.is_empty())?;
+        Some(if value.contains('=') {
+            format!("invalid label spec: {word}")
+        } else {
+            format!("invalid label value: {}: {reasons}", quote(word))
+        })
+    })?;
+    if !given.contradictions().is_empty() {
+        return Err(contradiction("a label", &[]));
+    }
+    run(context, call, resources, &Changes { target: Target::Labels, set: given.set.into_iter().collect(), remove: given.remove })
 }
 
 /// Runs `kubectl annotate`. Models `RunAnnotate`.
 pub(crate) fn annotate(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
-    let (resources, pairs) = resources_and_pairs(&call.args, "annotation")?;
-    let (set, remove) = parse_annotations(&pairs)?;
-    run(context, call, &resources, &Changes { target: Target::Annotations, set, remove })
-}
-
-/// Models `parseLabels`.
-fn parse_labels(pairs: &[String]) -> Result<(BTreeMap<String, String>, Vec<String>), CommandError> {
-    let (mut set, mut remove) = (BTreeMap::new(), Vec::new());
-    for pair in pairs {
-        match pair.split('=').collect::<Vec<_>>()[..] {
-            [key, value] => {
-                let errors = is_label_value(value);
-                if !errors.is_empty() {
-                    return Err(CommandError::new(format!("invalid label value: {}: {}", quote(pair), errors.join(";"))));
-                }
-                set.insert(key.to_string(), value.to_string());
-            }
-            [key] => match key.strip_suffix('-') {
-                Some(key) => remove.push(key.to_string()),
-                None => return Err(CommandError::new(format!("unknown label spec: {pair}"))),
-            },
-            _ => return Err(CommandError::new(format!("invalid label spec: {pair}"))),
-        }
+    let (resources, words) = assignments::split(&call.args, "annotation", is_assignment)?;
+    let given = Assignments::parse(words, |_| None)?;
+    if !given.contradictions().is_empty() {
+        return Err(contradiction("the following annotation(s)", &given.contradictions()));
     }
-    if remove.iter().any(|key| set.contains_key(key)) {
-        return Err(CommandError::new("can not both modify and remove a label in the same command"));
-    }
-    Ok((set, remove))
-}
-
-/// Models `parseAnnotations` and `validateAnnotations`.
-fn parse_annotations(pairs: &[String]) -> Result<(BTreeMap<String, String>, Vec<String>), CommandError> {
-    let (mut set, mut remove) = (BTreeMap::new(), Vec::new());
-    for pair in pairs {
-        match pair.split_once('=') {
-            Some((key, value)) => drop(set.insert(key.to_string(), value.to_string())),
-            None => remove.push(pair.strip_suffix('-').unwrap_or(pair).to_string()),
-        }
-    }
-    let both: Vec<&str> = remove.iter().filter(|key| set.contains_key(*key)).map(String::as_str).collect();
-    if !both.is_empty() {
-        let message = "can not both modify and remove the following annotation(s) in the same command";
-        return Err(CommandError::new(format!("{message}: {}", both.join(", "))));
-    }
-    Ok((set, remove))
+    run(context, call, resources, &Changes { target: Target::Annotations, set: given.set.into_iter().collect(), remove: given.remove })
 }
 
 fn run(context: &mut Context<'_>, call: &Call, resources: &[String], changes: &Changes) -> Result<Outcome, CommandError> {

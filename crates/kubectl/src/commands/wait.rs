@@ -101,7 +101,7 @@ fn parse_condition(condition: &str) -> Result<Condition, CommandError> {
             None if rest.ends_with('}') => (rest, ""),
             None => rest.split_once('=').unwrap_or((rest, "")),
         };
-        return Ok(Condition::JsonPath { path: JsonPath::parse_relaxed(path.trim_matches('\''), true)?, value: value.to_string() });
+        return Ok(Condition::JsonPath { path: JsonPath::parse_relaxed(path.trim_matches('\''))?, value: value.to_string() });
     }
     Err(CommandError::new(format!("unrecognized condition: {}", quote(condition))))
 }

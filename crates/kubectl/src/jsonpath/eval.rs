@@ -1,233 +1,137 @@
-//! Evaluates a parsed template. Models k8s.io/client-go/util/jsonpath/jsonpath.go.
+//! Evaluates a template. Each step of a path maps a selection of values, borrowed from the object, to the next selection.
 
-use super::{Bound, Node};
+use super::{Part, Step};
+use crate::fields::NULL;
 use rollscope_api::value::{Data, Value};
 
 /// The maximum number of values that a template may visit. Nested ranges would otherwise take too long.
 const MAX_VISITS: usize = 200_000;
 
-/// Returns the values that each part of a template selects.
-pub(super) fn find(nodes: &[Node], object: &Value, allow_missing: bool) -> Result<Vec<Vec<Value>>, String> {
-    let mut eval = Eval { allow_missing, visits: 0 };
-    Ok(eval.find(nodes, object, false)?.0)
-}
+type Selection<'a> = Vec<&'a Value>;
 
-struct Eval {
-    allow_missing: bool,
+/// Counts the values that a template visits.
+#[derive(Default)]
+pub(super) struct Evaluation {
     visits: usize,
 }
 
-/// The values selected so far, and whether the last node begins or ends a range.
-#[derive(Default)]
-struct Selected {
-    values: Vec<Value>,
-    begins_range: bool,
-    ends_range: bool,
-}
+impl Evaluation {
+    /// Returns one selection for each time that a part is printed.
+    pub(super) fn expand<'a>(&mut self, mut parts: &'a [Part], object: &'a Value) -> Result<Vec<Selection<'a>>, String> {
+        let mut printed = Vec::new();
+        while let Some(part) = parts.split_off_first() {
+            match part {
+                Part::Print(path) => printed.push(self.select(path, vec![object])?),
+                Part::Range { over, length } => {
+                    let (body, after) = length.map_or((parts, parts), |length| parts.split_at(length));
+                    let items = self.select(over, vec![object])?;
+                    if items.is_empty() {
+                        // Mistakes in the body are errors even if it is never printed.
+                        self.expand(body, &NULL)?;
+                    }
+                    for item in items {
+                        printed.extend(self.expand(body, item)?);
+                    }
+                    parts = after;
+                }
+            }
+        }
+        Ok(printed)
+    }
 
-impl Eval {
-    /// Counts visited values. Fails above the maximum.
-    fn visit(&mut self, visits: usize) -> Result<(), String> {
+    fn select<'a>(&mut self, path: &'a [Step], start: Selection<'a>) -> Result<Selection<'a>, String> {
+        self.count(1)?;
+        path.iter().try_fold(start, |selection, step| match step {
+            Step::Text(text) => Ok(vec![text]),
+            Step::Word(word) if word == "end" => Err("not in range, nothing to end".into()),
+            Step::Word(word) => Err(format!("unrecognized identifier {word}")),
+            Step::Union(paths) => paths.iter().try_fold(Vec::new(), |all, path| Ok([all, self.select(path, selection.clone())?].concat())),
+            _ => {
+                let mut next = Vec::new();
+                for value in selection {
+                    let found = self.follow(step, value)?;
+                    self.count(found.len().max(1))?;
+                    // kubectl ignores all lists after the first one whose slice is empty.
+                    if found.is_empty() && matches!(step, Step::Slice { .. }) && !value.is_null() {
+                        break;
+                    }
+                    next.extend(found);
+                }
+                Ok(next)
+            }
+        })
+    }
+
+    /// Returns the values to which a step leads from one value.
+    fn follow<'a>(&mut self, step: &'a Step, value: &'a Value) -> Result<Selection<'a>, String> {
+        match (step, &value.data) {
+            (Step::Constant(constant), _) => Ok(vec![constant]),
+            (Step::Member(name), _) => Ok(value.get(name).into_iter().collect()),
+            (Step::Children, _) => Ok(children(value).collect()),
+            (Step::Descendants, _) => Ok(containers(value)),
+            (&Step::Slice { start, end, stride }, Data::List(items)) => slice(items, start, end, stride),
+            (Step::Slice { .. }, Data::Map(_)) => Err("map[string]interface {} is not array or slice".into()),
+            (Step::Slice { .. }, _) if !value.is_null() => Err("string is not array or slice".into()),
+            (Step::Filter(path, comparison), Data::List(items)) => {
+                let mut passes = |item| match comparison {
+                    None => Ok(self.select(path, vec![item]).is_ok_and(|found| !found.is_empty())),
+                    Some((operator, other)) => holds(&self.select(path, vec![item])?, operator, &self.select(other, vec![item])?),
+                };
+                items.iter().filter_map(|item| passes(item).map(|passes| passes.then_some(item)).transpose()).collect()
+            }
+            (Step::Filter(..), _) => Err(format!("{} is not array or slice and cannot be filtered", super::text(value))),
+            _ => Ok(Vec::new()),
+        }
+    }
+
+    fn count(&mut self, visits: usize) -> Result<(), String> {
         self.visits = self.visits.saturating_add(visits);
         if self.visits > MAX_VISITS { Err("the template leads to too many values".into()) } else { Ok(()) }
     }
+}
 
-    /// Returns the values that each node selects. If the nodes end a range, also returns the index of its end. Models `FindResults`.
-    fn find(&mut self, nodes: &[Node], object: &Value, in_range: bool) -> Result<(Vec<Vec<Value>>, Option<usize>), String> {
-        let mut results = Vec::new();
-        let mut index = 0;
-        while index < nodes.len() {
-            self.visit(1)?;
-            let mut selected = Selected { values: vec![object.clone()], ..Selected::default() };
-            self.walk(&mut selected, &nodes[index], in_range)?;
-            if selected.ends_range {
-                return Ok((results, Some(index)));
-            }
-            if selected.begins_range {
-                let body = &nodes[index + 1..];
-                let mut range_end = None;
-                if selected.values.is_empty() {
-                    // Find the end of the range although there is nothing to repeat.
-                    range_end = self.find(body, &Value::null(), true)?.1;
-                }
-                for value in &selected.values {
-                    let (more, end) = self.find(body, value, true)?;
-                    results.extend(more);
-                    range_end = end.or(range_end);
-                }
-                index += range_end.map_or(0, |end| end + 1);
-            } else {
-                results.push(selected.values);
-            }
-            index += 1;
-        }
-        Ok((results, None))
-    }
+fn children(value: &Value) -> impl Iterator<Item = &Value> {
+    value.items().iter().chain(value.as_map().into_iter().flat_map(|map| map.values()))
+}
 
-    fn walk_all(&mut self, values: Vec<Value>, nodes: &[Node]) -> Result<Vec<Value>, String> {
-        let mut selected = Selected { values, ..Selected::default() };
-        for node in nodes {
-            self.walk(&mut selected, node, false)?;
-        }
-        Ok(selected.values)
-    }
+/// Returns the lists and maps that are not empty, at any depth and parents first.
+fn containers(value: &Value) -> Selection<'_> {
+    children(value).next().map(|_| value).into_iter().chain(children(value).flat_map(containers)).collect()
+}
 
-    fn walk(&mut self, selected: &mut Selected, node: &Node, in_range: bool) -> Result<(), String> {
-        self.visit(selected.values.len())?;
-        let values = std::mem::take(&mut selected.values);
-        selected.values = match node {
-            Node::List(nodes) => {
-                selected.values = values;
-                for node in nodes {
-                    self.walk(selected, node, in_range)?;
-                }
-                return Ok(());
-            }
-            Node::Text(text) => vec![Value::from(text.as_str())],
-            Node::Constant(constant) => vec![constant.clone(); values.len()],
-            Node::Field(name) => self.field(&values, name)?,
-            Node::Array(bounds) => slices(&values, *bounds)?,
-            Node::Wildcard => values.iter().flat_map(children).collect(),
-            Node::Recursive => {
-                let mut all = Vec::new();
-                self.descend(&values, &mut all)?;
-                all
-            }
-            Node::Union(parts) => {
-                let found: Result<Vec<_>, String> = parts.iter().map(|part| self.walk_all(values.clone(), part)).collect();
-                found?.concat()
-            }
-            Node::Filter { left, right, operator } => self.filter(&values, left, right, operator)?,
-            Node::Identifier(name) => match name.as_str() {
-                "range" => {
-                    selected.begins_range = true;
-                    values
-                }
-                "end" if in_range => {
-                    selected.ends_range = true;
-                    Vec::new()
-                }
-                "end" => return Err("not in range, nothing to end".into()),
-                name => return Err(format!("unrecognized identifier {name}")),
-            },
-        };
-        Ok(())
-    }
-
-    fn field(&self, values: &[Value], name: &str) -> Result<Vec<Value>, String> {
-        let found: Vec<Value> = values.iter().filter_map(|value| value.get(name)).cloned().collect();
-        if found.is_empty() && !values.is_empty() && !self.allow_missing {
-            return Err(format!("{name} is not found"));
-        }
-        Ok(found)
-    }
-
-    fn descend(&mut self, values: &[Value], all: &mut Vec<Value>) -> Result<(), String> {
-        self.visit(values.len())?;
-        for value in values {
-            let below: Vec<Value> = children(value).collect();
-            if !below.is_empty() {
-                all.push(value.clone());
-                self.descend(&below, all)?;
-            }
-        }
-        Ok(())
-    }
-
-    fn filter(&mut self, values: &[Value], left: &[Node], right: &[Node], operator: &str) -> Result<Vec<Value>, String> {
-        let mut kept = Vec::new();
-        for value in values {
-            let Data::List(items) = &value.data else {
-                return Err(format!("{} is not array or slice and cannot be filtered", super::text(value)));
-            };
-            for item in items {
-                let left_values = self.walk_all(vec![item.clone()], left);
-                if operator == "exists" {
-                    if left_values.is_ok_and(|found| !found.is_empty()) {
-                        kept.push(item.clone());
-                    }
-                    continue;
-                }
-                let (left_values, right_values) = (left_values?, self.walk_all(vec![item.clone()], right)?);
-                let (left, right) = match (&left_values[..], &right_values[..]) {
-                    ([], _) | (_, []) => continue,
-                    ([left], [right]) => (left, right),
-                    _ => return Err("can only compare one element at a time".into()),
-                };
-                if compare(left, right, operator)? {
-                    kept.push(item.clone());
-                }
-            }
-        }
-        Ok(kept)
+fn slice(items: &[Value], start: i64, end: Option<i64>, stride: i64) -> Result<Selection<'_>, String> {
+    let length = items.len() as i64;
+    let [start, end] = [start, end.unwrap_or(length)].map(|index| if index < 0 { index + length } else { index });
+    let outside = [(start, 0), (end.saturating_sub(1), -1)].into_iter().find(|(index, lowest)| !(*lowest..length).contains(index));
+    match outside {
+        _ if start == end => Ok(Vec::new()),
+        Some((index, _)) => Err(format!("array index out of bounds: index {index}, length {length}")),
+        None if start > end => Err(format!("starting index {start} is greater than ending index {end}")),
+        None if stride < 1 => Err("step must be > 0".into()),
+        None => Ok(items[start as usize..end as usize].iter().step_by(stride.min(length) as usize).collect()),
     }
 }
 
-fn children(value: &Value) -> impl Iterator<Item = Value> {
-    let (items, members) = (value.items().iter(), value.as_map().into_iter().flat_map(|map| map.values()));
-    items.chain(members).cloned().collect::<Vec<_>>().into_iter()
-}
-
-/// Models `evalArray`.
-fn slices(values: &[Value], [from, to, step]: [Bound; 3]) -> Result<Vec<Value>, String> {
-    let mut found = Vec::new();
-    for value in values.iter().filter(|value| !value.is_null()) {
-        let Data::List(items) = &value.data else {
-            let type_name = if value.as_map().is_some() { "map[string]interface {}" } else { "string" };
-            return Err(format!("{type_name} is not array or slice"));
-        };
-        let length = items.len() as i64;
-        let mut start = if from.known { from.value } else { 0 };
-        if start < 0 {
-            start += length;
-        }
-        let mut end = if to.known { to.value } else { length };
-        if end < 0 || (end == 0 && to.derived) {
-            end += length;
-        }
-        if start == end {
-            return Ok(found);
-        }
-        if start >= length || start < 0 {
-            return Err(format!("array index out of bounds: index {start}, length {length}"));
-        }
-        if end > length || end < 0 {
-            return Err(format!("array index out of bounds: index {}, length {length}", end - 1));
-        }
-        if start > end {
-            return Err(format!("starting index {start} is greater than ending index {end}"));
-        }
-        if step.known && step.value <= 0 {
-            return Err("step must be > 0".into());
-        }
-        let step = if step.known { step.value as usize } else { 1 };
-        found.extend(items[start as usize..end as usize].iter().step_by(step).cloned());
-    }
-    Ok(found)
-}
-
-/// Models the comparison functions of Go's text/template.
-fn compare(left: &Value, right: &Value, operator: &str) -> Result<bool, String> {
-    use std::cmp::Ordering::{Equal, Greater, Less};
-    let number = |value: &Value| match value.data {
-        Data::Int(number) => Some(number as f64),
-        Data::Float(number) => Some(number),
-        _ => None,
-    };
-    let ordering = match (&left.data, &right.data) {
-        (Data::Int(a), Data::Int(b)) => Some(a.cmp(b)),
-        (Data::String(a), Data::String(b)) => Some(a.cmp(b)),
-        (Data::Bool(a), Data::Bool(b)) if matches!(operator, "==" | "!=") => Some(a.cmp(b)),
-        _ => number(left).zip(number(right)).and_then(|(a, b)| a.partial_cmp(&b)),
+/// Evaluates a comparison. It is false if either side selects nothing.
+fn holds(left: &[&Value], operator: &str, right: &[&Value]) -> Result<bool, String> {
+    let ordering = match (left, right) {
+        ([], _) | (_, []) => return Ok(false),
+        ([left], [right]) => match (&left.data, &right.data) {
+            (Data::Int(a), Data::Int(b)) => a.partial_cmp(b),
+            (Data::Int(a), Data::Float(b)) => (*a as f64).partial_cmp(b),
+            (Data::Float(a), Data::Int(b)) => a.partial_cmp(&(*b as f64)),
+            (Data::Float(a), Data::Float(b)) => a.partial_cmp(b),
+            (Data::String(a), Data::String(b)) => a.partial_cmp(b),
+            (Data::Bool(a), Data::Bool(b)) if matches!(operator, "==" | "!=") => a.partial_cmp(b),
+            _ => None,
+        },
+        _ => return Err("can only compare one element at a time".into()),
     };
     let ordering = ordering.ok_or("incompatible types for comparison")?;
-    Ok(match operator {
-        "<" => ordering == Less,
-        ">" => ordering == Greater,
-        "==" => ordering == Equal,
-        "!=" => ordering != Equal,
-        "<=" => ordering != Greater,
-        ">=" => ordering != Less,
-        _ => return Err(format!("unrecognized filter operator {operator}")),
-    })
+    match operator {
+        "==" | "!=" => Ok(ordering.is_eq() == (operator == "==")),
+        "<" | ">=" => Ok(ordering.is_lt() == (operator == "<")),
+        ">" | "<=" => Ok(ordering.is_gt() == (operator == ">")),
+        _ => Err(format!("unrecognized filter operator {operator}")),
+    }
 }

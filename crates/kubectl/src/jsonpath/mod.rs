@@ -1,6 +1,7 @@
 //! JSONPath templates such as `{range .items[*]}{.metadata.name}{"\n"}{end}`.
 //!
-//! Models k8s.io/client-go/util/jsonpath. Values of a map are visited in the order of their keys; in Go the order is random.
+//! This is the dialect of k8s.io/client-go/util/jsonpath, not RFC 9535. A missing field selects nothing.
+//! Values of a map are visited in the order of their keys; in Go the order is random.
 
 mod eval;
 mod parse;
@@ -13,44 +14,49 @@ use rollscope_api::value::{Data, Value};
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct JsonPath {
     text: String,
-    nodes: Vec<Node>,
-    allow_missing: bool,
+    parts: Vec<Part>,
 }
 
-/// A part of a template. Models jsonpath's `Node`.
 #[derive(Clone, Debug, PartialEq)]
-enum Node {
-    Text(String),
-    List(Vec<Node>),
-    Field(String),
-    Array([Bound; 3]),
-    Filter { left: Vec<Node>, right: Vec<Node>, operator: String },
-    Constant(Value),
-    Wildcard,
-    Recursive,
-    Union(Vec<Vec<Node>>),
-    Identifier(String),
+enum Part {
+    Print(Vec<Step>),
+    /// Repeats the next `length` parts for each value. Without an `{end}`, all remaining parts are repeated and then printed once more.
+    Range {
+        over: Vec<Step>,
+        length: Option<usize>,
+    },
 }
 
-/// One of the three numbers in `[1:5:2]`. Models `ParamsEntry`.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct Bound {
-    value: i64,
-    /// The template contains the number, or implies it.
-    known: bool,
-    /// The template implies the number: `[3]` stands for `[3:4]`.
-    derived: bool,
+#[derive(Clone, Debug, PartialEq)]
+enum Step {
+    /// `.name`
+    Member(String),
+    /// `.*`
+    Children,
+    /// `..`
+    Descendants,
+    /// `[1:5:2]`, `[3]` or `[*]`. Negative indices count from the end.
+    Slice { start: i64, end: Option<i64>, stride: i64 },
+    /// `[?(@.a)]`, or with an operator and a second path `[?(@.a>1)]`.
+    Filter(Vec<Step>, Option<(String, Vec<Step>)>),
+    /// `[0,2]`
+    Union(Vec<Vec<Step>>),
+    /// A string, which replaces the whole selection.
+    Text(Value),
+    /// A number or boolean, which replaces each selected value.
+    Constant(Value),
+    /// A bare word. Evaluating it is an error.
+    Word(String),
 }
 
 impl JsonPath {
-    /// Parses a template. A missing field is an error unless `allow_missing` is set.
-    pub(crate) fn parse(text: &str, allow_missing: bool) -> Result<JsonPath, CommandError> {
-        let nodes = parse::parse(text, 0).map_err(|reason| CommandError::new(format!("error parsing jsonpath {text}, {reason}")))?;
-        Ok(JsonPath { text: text.to_string(), nodes, allow_missing })
+    pub(crate) fn parse(text: &str) -> Result<JsonPath, CommandError> {
+        let parts = parse::template(text, 0).map_err(|reason| CommandError::new(format!("error parsing jsonpath {text}, {reason}")))?;
+        Ok(JsonPath { text: text.to_string(), parts })
     }
 
     /// Parses a path in the form `.a.b`, `a.b`, `{.a.b}` or `{a.b}`. Models `get.RelaxedJSONPathExpression`.
-    pub(crate) fn parse_relaxed(expression: &str, allow_missing: bool) -> Result<JsonPath, CommandError> {
+    pub(crate) fn parse_relaxed(expression: &str) -> Result<JsonPath, CommandError> {
         let inner = expression.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(expression);
         let inner = inner.strip_prefix('.').unwrap_or(inner);
         if inner.is_empty() || inner.contains(['{', '}']) {
@@ -58,12 +64,13 @@ impl JsonPath {
                 "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
             ));
         }
-        JsonPath::parse(&format!("{{.{inner}}}"), allow_missing)
+        JsonPath::parse(&format!("{{.{inner}}}"))
     }
 
     /// Returns the values that each part of the template selects. Models `FindResults`.
     pub(crate) fn find(&self, object: &Value) -> Result<Vec<Vec<Value>>, String> {
-        eval::find(&self.nodes, object, self.allow_missing)
+        let selections = eval::Evaluation::default().expand(&self.parts, object)?;
+        Ok(selections.into_iter().map(|values| values.into_iter().cloned().collect()).collect())
     }
 
     /// Fills in the template. Models `JSONPathPrinter.PrintObj`, but errors do not include the object.
@@ -125,11 +132,13 @@ mod tests {
             ("{.items[0]['name','k']}", "a 1"),
             ("{.items[0].tags}", "[\"u\",\"v\"]"),
             ("{..name}", "a b c"),
+            ("{range .items[1:]}{.name},", "b,c,,"),
+            ("{.items[::2].name}{range .nope[*]}x{end}", "a c"),
             ("{.nope}", ""),
             ("plain", "plain"),
         ];
         for (template, text) in cases {
-            let path = JsonPath::parse(template, true).expect(template);
+            let path = JsonPath::parse(template).expect(template);
             assert_eq!(path.format(&object()).as_deref(), Ok(text), "{template}");
         }
     }
@@ -140,11 +149,11 @@ mod tests {
         for template in
             ["{", "{.a[", "{[?(", "{\"", "{.items[5].x}", "{.items[::0]}", "{end}", "{.items[?(@.k>@.k)]}", "{é}", "{.é\\", &deep]
         {
-            if let Ok(path) = JsonPath::parse(template, true) {
+            if let Ok(path) = JsonPath::parse(template) {
                 let _ = path.format(&object());
             }
         }
-        assert!(JsonPath::parse_relaxed(".metadata.name", true).is_ok());
-        assert!(JsonPath::parse_relaxed("", true).is_err());
+        assert!(JsonPath::parse_relaxed(".metadata.name").is_ok());
+        assert!(JsonPath::parse_relaxed("").is_err());
     }
 }

@@ -1,234 +1,157 @@
-//! Parses a template. Models k8s.io/client-go/util/jsonpath/parser.go.
+//! Parses a template: cuts the text between braces into tokens, turns tokens into steps, and pairs each `range` with its `end`.
 
-use super::{Bound, Node};
-use rollscope_api::value::{Data, Value};
+use super::{Part, Step};
+use rollscope_api::value::Data;
 
-/// The maximum depth of filters in filters.
+/// The maximum depth of brackets in brackets.
 const MAX_DEPTH: usize = 16;
 /// The maximum number of parts. Nested ranges are evaluated recursively, so this limits the depth of the stack.
-const MAX_ACTIONS: usize = 200;
+const MAX_PARTS: usize = 200;
+/// The characters that end a name.
+const DELIMITERS: &str = " \t\r\n.,[]$@{}";
+const OPERATORS: [char; 4] = ['!', '<', '=', '>'];
 
-/// Parses a template. `depth` is the number of filters around it.
-pub(super) fn parse(text: &str, depth: usize) -> Result<Vec<Node>, String> {
+/// `depth` is the number of brackets around the text.
+pub(super) fn template(mut text: &str, depth: usize) -> Result<Vec<Part>, String> {
+    let (mut parts, mut open_ranges) = (Vec::new(), Vec::new());
+    while !text.is_empty() {
+        let mut steps;
+        (steps, text) = match text.find('{').unwrap_or(text.len()) {
+            0 if parts.len() > MAX_PARTS => return Err(format!("the template has more than {MAX_PARTS} parts")),
+            0 => path(&text[1..], depth)?,
+            length => (vec![Step::Text(text[..length].into())], &text[length..]),
+        };
+        let (range, count) = (Step::Word("range".into()), parts.len());
+        if steps.contains(&Step::Word("end".into()))
+            && let Some(start) = open_ranges.pop()
+            && let Some(Part::Range { length, .. }) = parts.get_mut(start)
+        {
+            *length = Some(count - start - 1);
+        } else if steps.contains(&range) {
+            steps.retain(|step| *step != range);
+            open_ranges.push(count);
+            parts.push(Part::Range { over: steps, length: None });
+        } else {
+            parts.push(Part::Print(steps));
+        }
+    }
+    Ok(parts)
+}
+
+/// Returns the steps up to a closing brace, and the text after it.
+fn path(mut text: &str, depth: usize) -> Result<(Vec<Step>, &str), String> {
     if depth > MAX_DEPTH {
         return Err("the template is nested too deeply".into());
     }
-    let mut nodes = Vec::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('{') {
-        if nodes.len() > MAX_ACTIONS {
-            return Err(format!("the template has more than {MAX_ACTIONS} parts"));
+    let mut steps = Vec::new();
+    loop {
+        let (token, rest) = text.split_at(token_length(text)?);
+        match token.as_bytes() {
+            b"}" => return Ok((steps, rest)),
+            b" " | b"@" | b"$" => {}
+            b"true" | b"false" => steps.push(Step::Constant((token == "true").into())),
+            [b'.', b'.', ..] if steps.last() == Some(&Step::Descendants) => return Err("invalid multiple recursive descent".into()),
+            b".." => steps.push(Step::Descendants),
+            [b'.', b'.', ..] => steps.extend([Step::Descendants, member(&token[2..])]),
+            [b'.', ..] => steps.push(member(&token[1..])),
+            [b'[', b'?', b'(', ..] => steps.push(filter(&token[3..token.len() - 2], depth)?),
+            [b'[', ..] => steps.extend(subscript(&token[1..token.len() - 1], depth)?),
+            [b'"' | b'\'', ..] => steps.push(unquote(token).ok_or_else(|| format!("unquote string {token} error invalid syntax"))?),
+            [b'+' | b'-' | b'0'..=b'9', ..] => {
+                let number = token.parse().map(Data::Int).or_else(|_| token.parse().map(Data::Float));
+                steps.push(Step::Constant(number.map_err(|_| format!("cannot parse number {token}"))?.into()));
+            }
+            _ => steps.push(Step::Word(token.into())),
         }
-        if !before.is_empty() {
-            nodes.push(Node::Text(before.to_string()));
-        }
-        let mut parser = Parser { rest: after, depth };
-        nodes.push(Node::List(parser.parse_inside_action()?));
-        rest = parser.rest;
-    }
-    if !rest.is_empty() {
-        nodes.push(Node::Text(rest.to_string()));
-    }
-    Ok(nodes)
-}
-
-/// Parses the text of an action without its braces. Models `parseAction`.
-fn parse_action(text: &str, depth: usize) -> Result<Vec<Node>, String> {
-    match parse(&format!("{{{text}}}"), depth + 1)?.into_iter().next() {
-        Some(Node::List(nodes)) => Ok(nodes),
-        _ => Ok(Vec::new()),
+        text = rest;
     }
 }
 
-struct Parser<'a> {
-    rest: &'a str,
-    depth: usize,
+fn inner_path(text: &str, depth: usize) -> Result<Vec<Step>, String> {
+    // Anything after a stray closing brace has no effect, but must be well-formed.
+    path(&format!("{text}}}"), depth + 1).and_then(|(steps, rest)| template(rest, depth + 1).map(|_| steps))
 }
 
-impl<'a> Parser<'a> {
-    fn parse_inside_action(&mut self) -> Result<Vec<Node>, String> {
-        let mut nodes = Vec::new();
-        loop {
-            if let Some(rest) = self.rest.strip_prefix('}') {
-                self.rest = rest;
-                return Ok(nodes);
-            }
-            if let Some(rest) = self.rest.strip_prefix("[?(") {
-                self.rest = rest;
-                nodes.push(self.parse_filter()?);
-                continue;
-            }
-            if let Some(rest) = self.rest.strip_prefix("..") {
-                if nodes.last() == Some(&Node::Recursive) {
-                    return Err("invalid multiple recursive descent".into());
+/// Returns the length in bytes of the first token: `.name`, `..name`, `[0]`, `[?(@.a)]`, `"text"`, `-1.5`, `range` or one character.
+fn token_length(text: &str) -> Result<usize, String> {
+    let is_letter = |c: char| c == '_' || c.is_alphanumeric();
+    let name_end = |start| find_unescaped(text, start, &mut |c| DELIMITERS.contains(c)).unwrap_or(text.len());
+    let in_line = |end: Option<usize>, what| end.filter(|end| !text[..*end].contains('\n')).ok_or_else(|| format!("unterminated {what}"));
+    Ok(match text.chars().next().filter(|c| !"\r\n".contains(*c)).ok_or("unclosed action")? {
+        '}' | ' ' | '@' | '$' => 1,
+        '.' => text.strip_prefix("..").map_or_else(|| name_end(1), |rest| if rest.starts_with(is_letter) { name_end(2) } else { 2 }),
+        '[' if text.starts_with("[?(") => {
+            let mut quote = None;
+            let end = find_unescaped(text, 3, &mut |c| {
+                if quote.map_or("\"'".contains(c), |open| open == c) {
+                    quote = quote.xor(Some(c));
                 }
-                self.rest = rest;
-                nodes.push(Node::Recursive);
-                if rest.starts_with(|c: char| c == '_' || c.is_alphanumeric()) {
-                    nodes.push(self.parse_field());
-                }
-                continue;
-            }
-            let Some(c) = self.rest.chars().next() else { return Err("unclosed action".into()) };
-            let after = &self.rest[c.len_utf8()..];
-            match c {
-                '\r' | '\n' => return Err("unclosed action".into()),
-                ' ' | '@' | '$' => self.rest = after,
-                '[' => {
-                    self.rest = after;
-                    self.parse_array(&mut nodes)?;
-                }
-                '"' | '\'' => nodes.push(self.parse_quote(c)?),
-                '.' => {
-                    self.rest = after;
-                    nodes.push(self.parse_field());
-                }
-                '+' | '-' | '0'..='9' => nodes.push(self.parse_number()?),
-                c if c == '_' || c.is_alphanumeric() => nodes.push(self.parse_identifier()),
-                c => return Err(format!("unrecognized character in action: U+{:04X} '{c}'", c as u32)),
-            }
+                c == ')' && quote.is_none()
+            });
+            Some(in_line(end, "filter")?).filter(|end| text[*end..].starts_with(")]")).ok_or("unclosed array expect ]")? + 2
         }
-    }
-
-    fn take(&mut self, length: usize) -> &'a str {
-        let (taken, rest) = self.rest.split_at(length);
-        self.rest = rest;
-        taken
-    }
-
-    fn parse_identifier(&mut self) -> Node {
-        let length = self.rest.find(is_terminator).unwrap_or(self.rest.len());
-        match self.take(length) {
-            "true" => Node::Constant(Value::from(true)),
-            "false" => Node::Constant(Value::from(false)),
-            name => Node::Identifier(name.to_string()),
-        }
-    }
-
-    fn parse_number(&mut self) -> Result<Node, String> {
-        let sign = usize::from(self.rest.starts_with(['+', '-']));
-        let digits = self.rest[sign..].find(|c: char| c != '.' && !c.is_ascii_digit()).unwrap_or(self.rest.len() - sign);
-        let text = self.take(sign + digits);
-        if let Ok(number) = text.parse::<i64>() {
-            return Ok(Node::Constant(Value::from(number)));
-        }
-        let number: f64 = text.parse().map_err(|_| format!("cannot parse number {text}"))?;
-        Ok(Node::Constant(Value::from(Data::Float(number))))
-    }
-
-    fn parse_field(&mut self) -> Node {
-        let mut name = String::new();
-        let mut chars = self.rest.char_indices();
-        let mut length = self.rest.len();
-        while let Some((at, c)) = chars.next() {
-            if c == '\\' {
-                name.extend(chars.next().map(|(_, escaped)| escaped).filter(|escaped| *escaped != '\\'));
-            } else if is_terminator(c) {
-                length = at;
-                break;
-            } else {
-                name.push(c);
-            }
-        }
-        self.rest = &self.rest[length..];
-        if name == "*" { Node::Wildcard } else { Node::Field(name) }
-    }
-
-    fn parse_quote(&mut self, quote: char) -> Result<Node, String> {
-        let mut text = String::new();
-        let mut chars = self.rest.char_indices();
-        chars.next();
-        while let Some((at, c)) = chars.next() {
-            match c {
-                '\n' => break,
-                '\\' => match chars.next().map(|(_, c)| c) {
-                    Some('n') => text.push('\n'),
-                    Some('t') => text.push('\t'),
-                    Some('r') => text.push('\r'),
-                    Some(escaped @ ('\\' | '"' | '\'')) => text.push(escaped),
-                    _ => return Err(format!("unquote string {} error invalid syntax", self.rest)),
-                },
-                c if c == quote => {
-                    self.rest = &self.rest[at + 1..];
-                    return Ok(Node::Text(text));
-                }
-                c => text.push(c),
-            }
-        }
-        Err("unterminated quoted string".into())
-    }
-
-    fn parse_array(&mut self, nodes: &mut Vec<Node>) -> Result<(), String> {
-        let (text, rest) = self.rest.split_once(']').ok_or("unterminated array")?;
-        self.rest = rest;
-        if text.contains('\n') {
-            return Err("unterminated array".into());
-        }
-        if text.contains(',') {
-            let parts: Result<Vec<_>, String> =
-                text.split(',').map(|part| parse_action(&format!("[{}]", part.trim_matches(' ')), self.depth)).collect();
-            nodes.push(Node::Union(parts?));
-            return Ok(());
-        }
-        if let Some(key) = text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')) {
-            nodes.extend(parse_action(&format!(".{key}"), self.depth)?);
-            return Ok(());
-        }
-        nodes.push(Node::Array(parse_bounds(if text == "*" { ":" } else { text })?));
-        Ok(())
-    }
-
-    fn parse_filter(&mut self) -> Result<Node, String> {
-        let end = self.filter_end().ok_or("unterminated filter")?;
-        let text = &self.rest[..end];
-        self.rest = self.rest[end + 1..].strip_prefix(']').ok_or("unclosed array expect ]")?;
-        let is_operator = |c: char| matches!(c, '!' | '<' | '>' | '=');
-        if let Some(start) = text.find(is_operator).filter(|start| *start > 0) {
-            let length = text[start..].find(|c| !is_operator(c)).unwrap_or(0);
-            if length > 0 {
-                let (left, right) = (&text[..start], &text[start + length..]);
-                let (left, right) = (parse_action(left, self.depth)?, parse_action(right, self.depth)?);
-                return Ok(Node::Filter { left, right, operator: text[start..start + length].to_string() });
-            }
-        }
-        Ok(Node::Filter { left: parse_action(text, self.depth)?, right: Vec::new(), operator: "exists".into() })
-    }
-
-    /// Returns the index of the parenthesis that ends the filter: the first one outside of quotes.
-    fn filter_end(&self) -> Option<usize> {
-        let mut quote: Option<char> = None;
-        let mut before = ' ';
-        for (at, c) in self.rest.char_indices() {
-            match c {
-                '\n' => return None,
-                '"' | '\'' if quote.is_none() => quote = Some(c),
-                c if Some(c) == quote && before != '\\' => quote = None,
-                ')' if quote.is_none() => return Some(at),
-                _ => {}
-            }
-            before = c;
-        }
-        None
-    }
+        '[' => in_line(text.find(']'), "array")? + 1,
+        quote @ ('"' | '\'') => in_line(find_unescaped(text, 1, &mut |c| c == quote), "quoted string")? + 1,
+        '+' | '-' | '0'..='9' => text.len() - text[1..].trim_start_matches(|c: char| c == '.' || c.is_ascii_digit()).len(),
+        c if is_letter(c) => text.find(|c| DELIMITERS.contains(c)).unwrap_or(text.len()),
+        c => return Err(format!("unrecognized character in action: U+{:04X} '{c}'", c as u32)),
+    })
 }
 
-fn parse_bounds(text: &str) -> Result<[Bound; 3], String> {
-    let parts: Vec<&str> = text.split(':').map(str::trim).collect();
-    let is_number = |part: &&str| part.strip_prefix('-').unwrap_or(part).bytes().all(|b| b.is_ascii_digit());
-    if text.is_empty() || parts.len() > 3 || !parts.iter().all(is_number) || (parts.len() == 1 && parts[0].is_empty()) {
-        return Err(format!("invalid array index {text}"));
-    }
-    let mut bounds = [Bound::default(); 3];
-    for (bound, part) in bounds.iter_mut().zip(&parts).filter(|(_, part)| !part.is_empty()) {
-        let value = part.parse().map_err(|_| format!("array index {part} is not a number"))?;
-        *bound = Bound { value, known: true, derived: false };
-    }
-    if parts.len() == 1 {
-        bounds[1] = Bound { value: bounds[0].value.saturating_add(1), known: true, derived: true };
-    }
-    Ok(bounds)
+/// Finds a character from `start` on, skipping those after a backslash.
+fn find_unescaped(text: &str, start: usize, matches: &mut dyn FnMut(char) -> bool) -> Option<usize> {
+    let mut is_escaped = false;
+    let offset = text[start..].find(|c| {
+        let found = !is_escaped && matches(c);
+        is_escaped = !is_escaped && c == '\\';
+        found
+    });
+    offset.map(|offset| start + offset)
 }
 
-fn is_terminator(c: char) -> bool {
-    matches!(c, ' ' | '\t' | '\r' | '\n' | '.' | ',' | '[' | ']' | '$' | '@' | '{' | '}')
+fn member(name: &str) -> Step {
+    if name == "*" { Step::Children } else { Step::Member(name.replace('\\', "")) }
+}
+
+fn unquote(token: &str) -> Option<Step> {
+    let (mut text, mut rest) = (String::new(), &token[1..token.len() - 1]);
+    while let Some((before, after)) = rest.split_once('\\') {
+        text.extend([before, ["\n", "\t", "\r", "\\", "\"", "'"]["ntr\\\"'".find(after.get(..1)?)?]]);
+        rest = &after[1..];
+    }
+    Some(Step::Text((text + rest).into()))
+}
+
+/// Parses `@.name` or `@.replicas>1`.
+fn filter(text: &str, depth: usize) -> Result<Step, String> {
+    let (left, rest) = text.split_at(text.find(OPERATORS).unwrap_or(0));
+    let (operator, right) = rest.split_at(rest.len() - rest.trim_start_matches(OPERATORS).len());
+    Ok(match left.is_empty() || right.is_empty() {
+        true => Step::Filter(inner_path(text, depth)?, None),
+        false => Step::Filter(inner_path(left, depth)?, Some((operator.into(), inner_path(right, depth)?))),
+    })
+}
+
+/// Parses `*`, `3`, `1:5:2`, `'name'`, or several of them with commas.
+fn subscript(text: &str, depth: usize) -> Result<Vec<Step>, String> {
+    let numbers: Vec<&str> = text.split(':').map(str::trim).collect();
+    let is_numeric = numbers.iter().all(|number| number.strip_prefix('-').unwrap_or(number).bytes().all(|b| b.is_ascii_digit()));
+    let parse = |number: &str| number.parse::<i64>().map_err(|_| format!("array index {number} is not a number"));
+    let bound = |index: usize| numbers.get(index).copied().filter(|number| !number.is_empty()).map(parse).transpose();
+    let step = match (text.as_bytes(), &numbers[..]) {
+        (b"*", _) => Step::Slice { start: 0, end: None, stride: 1 },
+        (_, [index]) if is_numeric && !index.is_empty() => {
+            let start = parse(index)?;
+            Step::Slice { start, end: (start != -1).then(|| start.saturating_add(1)), stride: 1 }
+        }
+        (_, [_, _] | [_, _, _]) if is_numeric => {
+            Step::Slice { start: bound(0)?.unwrap_or(0), end: bound(1)?, stride: bound(2)?.unwrap_or(1) }
+        }
+        _ if text.contains(',') => {
+            Step::Union(text.split(',').map(|one| inner_path(&format!("[{}]", one.trim_matches(' ')), depth)).collect::<Result<_, _>>()?)
+        }
+        ([b'\'', .., b'\''], _) => return inner_path(&format!(".{}", &text[1..text.len() - 1]), depth),
+        _ => return Err(format!("invalid array index {text}")),
+    };
+    Ok(vec![step])
 }

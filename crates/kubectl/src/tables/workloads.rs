@@ -69,37 +69,19 @@ fn container_cells(object: &Value) -> (String, String) {
     (join("name"), join("image"))
 }
 
-/// The state of a Pod's containers in short.
-struct Summary {
-    reason: String,
-    restarts: i64,
-    /// In nanoseconds since the start of the simulation.
-    last_restart: Option<i64>,
-    ready: usize,
-}
-
-/// Models `printPod`.
+/// Gives the cells of `printPod`.
 pub(super) fn pod(object: &Value, now: SimTime) -> Vec<String> {
-    let mut summary = summarize_containers(object);
+    let statuses = items(object, &["status", "containerStatuses"]);
     let total = items(object, &["spec", "containers"]).len() + sidecars(object).len();
-    let phase = text(object, &["status", "phase"]);
-    if object.at_path(&["metadata", "deletionTimestamp"]).is_some() {
-        if text(object, &["status", "reason"]) == "NodeLost" {
-            summary.reason = "Unknown".into();
-        } else if phase != "Failed" && phase != "Succeeded" {
-            summary.reason = "Terminating".into();
-        }
-    }
-    let restarts = match summary.last_restart {
-        Some(_) if summary.restarts != 0 => format!("{} ({} ago)", summary.restarts, since_exact(summary.last_restart, now)),
-        _ => summary.restarts.to_string(),
-    };
+    let count: i64 = statuses.iter().map(|status| number(status, &["restartCount"])).sum();
+    let last = statuses.iter().filter_map(|status| exact_time(status, &["lastState", "terminated", "finishedAt"])).max();
+    let restarts = if count != 0 && last.is_some() { format!("{count} ({} ago)", since_exact(last, now)) } else { count.to_string() };
     let or_none = |text: &str| if text.is_empty() { "<none>".to_string() } else { text.to_string() };
     let ip = items(object, &["status", "podIPs"]).first().map(|ip| text(ip, &["ip"])).unwrap_or_default();
     vec![
         name(object).to_string(),
-        format!("{}/{total}", summary.ready),
-        summary.reason,
+        format!("{}/{total}", statuses.iter().filter(|status| is_serving(status)).count()),
+        status_cell(object),
         restarts,
         age(object, now),
         or_none(ip),
@@ -115,48 +97,37 @@ fn sidecars(object: &Value) -> Vec<&str> {
     init.filter(|container| text(container, &["restartPolicy"]) == "Always").map(|container| text(container, &["name"])).collect()
 }
 
-/// Models the loops over container statuses in `printPod`.
-fn summarize_containers(object: &Value) -> Summary {
-    let conditions = items(object, &["status", "conditions"]);
-    let mut reason = text(object, &["status", "phase"]);
-    let status_reason = text(object, &["status", "reason"]);
-    if !status_reason.is_empty() {
-        reason = status_reason;
+/// Returns the column STATUS. A deletion counts most, then the first container that is not running, then the Pod's own status.
+fn status_cell(pod: &Value) -> String {
+    let (phase, reason) = (text(pod, &["status", "phase"]), text(pod, &["status", "reason"]));
+    let is_deleted = pod.at_path(&["metadata", "deletionTimestamp"]).is_some();
+    let conditions = items(pod, &["status", "conditions"]);
+    let has_condition = |kind, key, value| conditions.iter().any(|c| text(c, &["type"]) == kind && text(c, &[key]) == value);
+    let statuses = items(pod, &["status", "containerStatuses"]);
+    let serves = statuses.iter().any(is_serving);
+    let failure = statuses.iter().find(|status| number(status, &["state", "terminated", "exitCode"]) != 0).and_then(why_not_running);
+    let first = statuses.iter().find_map(why_not_running);
+    String::from(match first.as_deref() {
+        _ if is_deleted && reason == "NodeLost" => "Unknown",
+        _ if is_deleted && !matches!(phase, "Failed" | "Succeeded") => "Terminating",
+        Some("Completed") if serves && has_condition("Ready", "status", "True") => "Running",
+        Some("Completed") => failure.as_deref().unwrap_or(if serves { "NotReady" } else { "Completed" }),
+        Some(why) => why,
+        None if has_condition("PodScheduled", "reason", "SchedulingGated") => "SchedulingGated",
+        None if reason.is_empty() => phase,
+        None => reason,
+    })
+}
+
+fn is_serving(status: &Value) -> bool {
+    flag(status, &["ready"]) && status.at_path(&["state", "running"]).is_some()
+}
+
+fn why_not_running(status: &Value) -> Option<String> {
+    match text(status, &["state", "waiting", "reason"]) {
+        "" => status.at_path(&["state", "terminated"]).map(termination_reason),
+        reason => Some(reason.to_string()),
     }
-    let gated = |c: &&Value| text(c, &["type"]) == "PodScheduled" && text(c, &["reason"]) == "SchedulingGated";
-    if conditions.iter().any(|c| gated(&c)) {
-        reason = "SchedulingGated";
-    }
-    let mut summary = Summary { reason: reason.to_string(), restarts: 0, last_restart: None, ready: 0 };
-    let mut failed_reason = None;
-    let mut has_running = false;
-    for status in items(object, &["status", "containerStatuses"]).iter().rev() {
-        summary.restarts += number(status, &["restartCount"]);
-        summary.last_restart = summary.last_restart.max(exact_time(status, &["lastState", "terminated", "finishedAt"]));
-        let waiting = text(status, &["state", "waiting", "reason"]);
-        if !waiting.is_empty() {
-            summary.reason = waiting.to_string();
-        } else if let Some(terminated) = status.at_path(&["state", "terminated"]) {
-            summary.reason = termination_reason(terminated);
-            if number(terminated, &["exitCode"]) != 0 {
-                failed_reason = Some(summary.reason.clone());
-            }
-        } else if flag(status, &["ready"]) && status.at_path(&["state", "running"]).is_some() {
-            has_running = true;
-            summary.ready += 1;
-        }
-    }
-    // If the last reason is that a container has completed, the state of the other containers is more useful.
-    if summary.reason == "Completed" {
-        let ready = |c: &Value| text(c, &["type"]) == "Ready" && text(c, &["status"]) == "True";
-        match failed_reason {
-            _ if has_running && conditions.iter().any(ready) => summary.reason = "Running".into(),
-            Some(failed_reason) => summary.reason = failed_reason,
-            None if has_running => summary.reason = "NotReady".into(),
-            None => {}
-        }
-    }
-    summary
 }
 
 fn termination_reason(terminated: &Value) -> String {

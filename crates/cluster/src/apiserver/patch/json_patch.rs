@@ -1,9 +1,10 @@
-//! JSON patches (RFC 6902), applied as gopkg.in/evanphx/json-patch.v4 does: negative indices count from the end of a list.
+//! JSON patches (RFC 6902). Unlike the RFC, Kubernetes counts negative indices from the end of a list, and lets `test`, `copy` and
+//! `replace` treat a missing member of a map as null.
 
 use super::PatchError;
 use rollscope_api::go_text::quote;
 use rollscope_api::json::json_type;
-use rollscope_api::value::{Data, Value};
+use rollscope_api::value::{Data, Map, Value};
 
 /// The maximum number of operations. Models `maxJSONPatchOperations`.
 const MAX_OPERATIONS: usize = 10_000;
@@ -41,159 +42,89 @@ pub(super) fn strict_errors(patch: &Value) -> Result<Vec<String>, PatchError> {
     Ok(errors)
 }
 
-/// Applies a patch and returns the new object. Models `Patch.Apply`.
+/// Applies a patch and returns the new object.
 pub(super) fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
     let mut object = object.clone();
-    let mut copied_bytes = 0;
-    for operation in patch.items() {
-        apply_operation(&mut object, operation, &mut copied_bytes).map_err(PatchError::Unprocessable)?;
+    let mut copy_budget_bytes = MAX_COPY_BYTES;
+    match patch.items().iter().position(|operation| perform(&mut object, operation, &mut copy_budget_bytes).is_none()) {
+        Some(index) => Err(PatchError::Unprocessable(format!("operation {index} fails"))),
+        None => Ok(object),
     }
-    Ok(object)
 }
 
-fn apply_operation(object: &mut Value, operation: &Value, copied_bytes: &mut usize) -> Result<(), String> {
+/// Returns `None` if the operation fails. The server never tells its client why.
+fn perform(object: &mut Value, operation: &Value, copy_budget_bytes: &mut usize) -> Option<()> {
     let text = |key: &str| operation.get(key).and_then(Value::as_str);
-    let kind = text("op").unwrap_or("unknown");
-    let path = || text("path").ok_or_else(|| format!("{kind} operation failed to decode path: missing value"));
-    let from = || text("from").ok_or_else(|| format!("{kind} operation failed to decode from: missing value"));
-    let value = || operation.get("value").cloned().unwrap_or_default();
-    match kind {
-        "add" => add(object, path()?, value()),
-        "remove" => remove(object, path()?).map(|_| ()),
-        "replace" => replace(object, path()?, value()),
-        "move" => {
-            let moved = remove(object, from()?)?;
-            add(object, path()?, moved)
+    let (path, given) = (text("path")?, operation.get("value").cloned().unwrap_or_default());
+    let inserted = match (text("op")?, path) {
+        ("test", "") => return (*object == given).then_some(()),
+        ("test", _) => return (Place::of(object, path)?.read()? == given).then_some(()),
+        ("remove", _) => return Place::of(object, path)?.take().map(drop),
+        ("replace", "") => {
+            *object = given;
+            return Some(());
         }
-        "copy" => {
-            let copied = get(object, from()?)?.clone();
-            *copied_bytes += copied.to_json().len();
-            if *copied_bytes > MAX_COPY_BYTES {
-                let what = "Unable to complete the copy, the accumulated size increase of copy is";
-                return Err(format!("{what} {copied_bytes}, exceeding the limit {MAX_COPY_BYTES}"));
-            }
-            add(object, path()?, copied)
+        ("replace", _) => match Place::of(object, path)? {
+            Place::Member(..) => given,
+            element => element.take().and(Some(given))?,
+        },
+        ("add", _) => given,
+        ("move", _) => Place::of(object, text("from")?)?.take()?,
+        ("copy", _) => {
+            let copy = Place::of(object, text("from")?)?.read()?;
+            *copy_budget_bytes = copy_budget_bytes.checked_sub(copy.to_json().len())?;
+            copy
         }
-        "test" => {
-            let path = path()?;
-            let found = if path.is_empty() { object } else { get(object, path)? };
-            if *found == value() { Ok(()) } else { Err(format!("testing value {path} failed: test failed")) }
-        }
-        _ => Err(format!("Unexpected kind: {kind}")),
+        _ => return None,
+    };
+    match Place::of(object, path)? {
+        Place::Member(map, key) => drop(map.insert(key, inserted)),
+        Place::Element(list, key) if key == "-" => list.push(inserted),
+        Place::Element(list, key) => list.insert(index(&key, list.len() + 1)?, inserted),
     }
+    Some(())
 }
 
-const NULL: Value = Value { data: Data::Null, at: rollscope_api::value::Position::NONE, key_at: rollscope_api::value::Position::NONE };
+/// The target of a JSON pointer, which can be vacant.
+enum Place<'a> {
+    Member(&'a mut Map, String),
+    Element(&'a mut Vec<Value>, String),
+}
 
-/// Returns the value at a path. A missing member of a map counts as null.
-fn get<'a>(object: &'a Value, path: &str) -> Result<&'a Value, String> {
-    let (parents, key) = split(path)?;
-    let mut container = object;
-    for part in &parents {
-        container = match &container.data {
-            Data::List(items) => items.get(index_of(part, items.len())?).ok_or_else(|| missing(path))?,
-            _ => container.get(part).ok_or_else(|| missing(path))?,
+impl<'a> Place<'a> {
+    fn of(object: &'a mut Value, pointer: &str) -> Option<Place<'a>> {
+        let inside = |parent: &'a mut Value, key: String| match &mut parent.data {
+            Data::Map(map) => Some(Place::Member(map, key)),
+            Data::List(list) => Some(Place::Element(list, key)),
+            _ => None,
         };
+        let mut keys = pointer.split('/').skip(1).map(|key| key.replace("~1", "/").replace("~0", "~"));
+        let top = inside(object, keys.next()?)?;
+        keys.try_fold(top, |place, key| inside(place.occupant()?, key))
     }
-    match &container.data {
-        Data::List(items) => items.get(index_of(&key, items.len())?).ok_or_else(|| missing(path)),
-        Data::Map(members) => Ok(members.get(&key).unwrap_or(&NULL)),
-        _ => Err(missing(path)),
-    }
-}
 
-/// Returns the list or map that contains the value at a path, and the value's key in it. Models `findObject`.
-fn container<'a>(object: &'a mut Value, path: &str) -> Result<(&'a mut Value, String), String> {
-    let (parents, key) = split(path)?;
-    let mut container = object;
-    for part in &parents {
-        container = match &mut container.data {
-            Data::List(items) => {
-                let index = index_of(part, items.len())?;
-                items.get_mut(index).ok_or_else(|| missing(path))?
-            }
-            Data::Map(members) => members.get_mut(part).ok_or_else(|| missing(path))?,
-            _ => return Err(missing(path)),
-        };
-    }
-    Ok((container, key))
-}
-
-fn split(path: &str) -> Result<(Vec<String>, String), String> {
-    let mut parts: Vec<String> = path.split('/').skip(1).map(|part| part.replace("~1", "/").replace("~0", "~")).collect();
-    let key = parts.pop().ok_or_else(|| missing(path))?;
-    Ok((parts, key))
-}
-
-fn missing(path: &str) -> String {
-    format!("doc is missing path: {}: missing value", quote(path))
-}
-
-/// Parses a list index. Negative ones count from the end.
-fn index_of(key: &str, length: usize) -> Result<usize, String> {
-    let index: i64 = key.parse().map_err(|_| format!("value was not a proper array index: '{key}'"))?;
-    let length = i64::try_from(length).unwrap_or(i64::MAX);
-    let place = if index < 0 { index + length } else { index };
-    let invalid = || format!("Unable to access invalid index: {index}: invalid index referenced");
-    usize::try_from(place).map_err(|_| invalid())
-}
-
-fn add(object: &mut Value, path: &str, value: Value) -> Result<(), String> {
-    let (container, key) = container(object, path)?;
-    match &mut container.data {
-        Data::Map(members) => {
-            members.insert(key, value);
-            Ok(())
+    fn occupant(self) -> Option<&'a mut Value> {
+        match self {
+            Place::Member(map, key) => map.get_mut(&key),
+            Place::Element(list, key) => index(&key, list.len()).map(|index| &mut list[index]),
         }
-        Data::List(items) if key == "-" => {
-            items.push(value);
-            Ok(())
+    }
+
+    fn read(self) -> Option<Value> {
+        let if_vacant = matches!(self, Place::Member(..)).then(Value::null);
+        self.occupant().cloned().or(if_vacant)
+    }
+
+    fn take(self) -> Option<Value> {
+        match self {
+            Place::Member(map, key) => map.remove(&key),
+            Place::Element(list, key) => Some(list.remove(index(&key, list.len())?)),
         }
-        Data::List(items) => {
-            let index = index_of(&key, items.len() + 1)?;
-            if index > items.len() {
-                return Err(format!("Unable to access invalid index: {index}: invalid index referenced"));
-            }
-            items.insert(index, value);
-            Ok(())
-        }
-        _ => Err(missing(path)),
     }
 }
 
-fn remove(object: &mut Value, path: &str) -> Result<Value, String> {
-    let (container, key) = container(object, path)?;
-    match &mut container.data {
-        Data::Map(members) => members.remove(&key).ok_or_else(|| format!("Unable to remove nonexistent key: {key}: missing value")),
-        Data::List(items) => {
-            let index = index_of(&key, items.len())?;
-            if index >= items.len() {
-                return Err(format!("Unable to access invalid index: {index}: invalid index referenced"));
-            }
-            Ok(items.remove(index))
-        }
-        _ => Err(missing(path)),
-    }
-}
-
-/// Replaces a value. In a map it does not need to exist: upstream only checks that reading it succeeds, which it does for a
-/// missing member.
-fn replace(object: &mut Value, path: &str, value: Value) -> Result<(), String> {
-    if path.is_empty() {
-        *object = value;
-        return Ok(());
-    }
-    let (container, key) = container(object, path)?;
-    match &mut container.data {
-        Data::Map(members) => {
-            members.insert(key, value);
-            Ok(())
-        }
-        Data::List(items) => {
-            let index = index_of(&key, items.len())?;
-            *items.get_mut(index).ok_or_else(|| missing(path))? = value;
-            Ok(())
-        }
-        _ => Err(missing(path)),
-    }
+/// Parses an index below `length`. Negative ones count from the end.
+fn index(key: &str, length: usize) -> Option<usize> {
+    let offset: isize = key.parse().ok()?;
+    (if offset < 0 { length } else { 0 }).checked_add_signed(offset).filter(|index| *index < length)
 }

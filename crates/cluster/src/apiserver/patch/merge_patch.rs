@@ -1,38 +1,13 @@
-//! JSON merge patches (RFC 7386), applied as `jsonpatch.MergePatch` (gopkg.in/evanphx/json-patch.v4) does.
+//! JSON merge patches (RFC 7386). Unlike the RFC, Kubernetes also drops null members inside lists, unless the list replaces a map.
 
-use rollscope_api::value::{Data, Map, Value};
+use super::prune;
+use rollscope_api::value::{Map, Value};
 
-/// Applies a patch and returns the new object. Models `doMergePatch`.
-pub(super) fn apply(object: &Value, patch: &Map) -> Value {
-    let mut members = object.as_map().cloned().unwrap_or_default();
-    merge_docs(&mut members, patch);
-    Value::from(members)
-}
-
-fn merge_docs(document: &mut Map, patch: &Map) {
-    for (key, value) in patch {
-        if value.is_null() {
-            document.remove(key);
-            continue;
-        }
-        let current = document.entry(key.clone()).or_default();
-        match (&mut current.data, &value.data) {
-            (Data::Map(inner), Data::Map(patch)) => merge_docs(inner, patch),
-            (Data::Map(_), _) => *current = value.clone(),
-            _ => *current = pruned(value),
-        }
-    }
-}
-
-/// Removes nulls from maps, but not from lists. Models `pruneNulls`.
-fn pruned(value: &Value) -> Value {
-    let data = match &value.data {
-        Data::Map(members) => {
-            let kept = members.iter().filter(|(_, member)| !member.is_null());
-            Data::Map(kept.map(|(key, member)| (key.clone(), pruned(member))).collect())
-        }
-        Data::List(items) => Data::List(items.iter().map(pruned).collect()),
-        other => other.clone(),
-    };
-    Value { data, ..*value }
+pub(super) fn apply(old: &Value, patch: &Value) -> Value {
+    let Some(fields) = old.as_map() else { return prune(patch, Value::is_null, |_| false) };
+    let Some(changes) = patch.as_map() else { return patch.clone() };
+    let untouched = fields.iter().filter(|(name, _)| !changes.contains_key(name)).map(|(name, value)| (name.clone(), value.clone()));
+    let set = changes.iter().filter(|(_, change)| !change.is_null());
+    let changed = set.map(|(name, change)| (name.clone(), apply(fields.get(name).unwrap_or(&Value::null()), change)));
+    Value::from(untouched.chain(changed).collect::<Map>())
 }

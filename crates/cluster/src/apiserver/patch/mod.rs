@@ -4,9 +4,9 @@
 //! of the result, which is left to the caller. Leaves out server-side apply.
 
 mod convert;
-mod element_order;
 mod go_print;
 mod json_patch;
+pub mod lists;
 mod merge_patch;
 mod remaining_patch;
 pub mod strategic;
@@ -71,17 +71,16 @@ pub fn apply(kind: PatchType, object: &Value, patch: &Value) -> Result<Patched, 
             Ok(Patched { shown: object.to_json(), object, strict_errors })
         }
         PatchType::Merge => {
-            let patch = members(patch).ok_or_else(|| cannot_unmarshal("error decoding patch: ", patch))?;
-            let object = merge_patch::apply(object, &patch);
+            patch.as_map().ok_or_else(|| cannot_unmarshal("error decoding patch: ", patch))?;
+            let object = merge_patch::apply(object, patch);
             Ok(Patched { shown: object.to_json(), object, strict_errors: Vec::new() })
         }
         PatchType::Strategic => {
-            let patch = members(patch).ok_or_else(|| cannot_unmarshal("", patch))?;
-            let original = members(object).unwrap_or_default();
+            let members = patch.as_map().ok_or_else(|| cannot_unmarshal("", patch))?;
             let (kind, api_version) = type_meta(object);
             let schema = PatchSchema::of_kind(api_version, kind);
-            let shown = go_print(&Value::from(remaining_patch::of_map(patch.clone(), &original, schema)));
-            let mut object = Value::from(strategic::merge_map(original, patch, schema, strategic::MergeOptions::SERVER)?);
+            let shown = go_print(&Value::from(remaining_patch::of_map(members.clone(), object.as_map().unwrap_or(&Map::new()), schema)));
+            let mut object = strategic::apply(object.clone(), patch, schema)?;
             // The URL determines the kind, whatever the patch contains.
             for (key, text) in [("apiVersion", api_version), ("kind", kind)] {
                 object.set(key, Value::from(text));
@@ -106,8 +105,17 @@ fn go_type(value: &Value) -> &'static str {
     }
 }
 
-fn members(value: &Value) -> Option<Map> {
-    value.as_map().cloned()
+/// Copies a value without certain members of maps and elements of lists, at any depth.
+fn prune(value: &Value, drops_member: fn(&Value) -> bool, drops_element: fn(&Value) -> bool) -> Value {
+    let copy = |inner| prune(inner, drops_member, drops_element);
+    let data = match &value.data {
+        Data::Map(map) => {
+            Data::Map(map.iter().filter(|(_, inner)| !drops_member(inner)).map(|(key, inner)| (key.clone(), copy(inner))).collect())
+        }
+        Data::List(items) => Data::List(items.iter().filter(|inner| !drops_element(inner)).map(copy).collect()),
+        scalar => scalar.clone(),
+    };
+    Value { data, ..*value }
 }
 
 fn cannot_unmarshal(prefix: &str, value: &Value) -> PatchError {

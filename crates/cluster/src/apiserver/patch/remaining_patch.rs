@@ -3,19 +3,20 @@
 //! Models how `mergeMap` and `mergePatchIntoOriginal` (k8s.io/apimachinery/pkg/util/strategicpatch/patch.go) modify the
 //! patch: they remove directives, ordered lists, and nulls that remove nothing.
 
-use super::strategic::{DIRECTIVE_MARKER, RETAIN_KEYS_DIRECTIVE, SET_ELEMENT_ORDER_PREFIX};
+use super::prune;
+use super::strategic::{DIRECTIVE, ORDER, RETAIN_KEYS, has_directive};
 use super::strategies::{PatchMeta, PatchSchema};
 use rollscope_api::value::{Data, Map, Value};
 
 pub(super) fn of_map(mut patch: Map, original: &Map, schema: PatchSchema) -> Map {
-    if let Some(directive) = patch.get(DIRECTIVE_MARKER) {
+    if let Some(directive) = patch.get(DIRECTIVE) {
         if directive.as_str() == Some("replace") {
-            patch.remove(DIRECTIVE_MARKER);
+            patch.remove(DIRECTIVE);
         }
         return patch;
     }
-    patch.remove(RETAIN_KEYS_DIRECTIVE);
-    let ordered: Vec<String> = patch.keys().filter(|key| key.starts_with(SET_ELEMENT_ORDER_PREFIX)).cloned().collect();
+    patch.remove(RETAIN_KEYS);
+    let ordered: Vec<String> = patch.keys().filter(|key| key.starts_with(ORDER)).cloned().collect();
     for key in ordered {
         patch.remove(&key);
         if let Some((_, field)) = key.split_once('/') {
@@ -29,7 +30,7 @@ pub(super) fn of_map(mut patch: Map, original: &Map, schema: PatchSchema) -> Map
             }
             (Data::List(items), Some(Data::List(original))) if schema.lookup(key).merge => of_list(items, original, schema.lookup(key)),
             (Data::List(_), Some(Data::List(_))) => {}
-            _ => without_nulls(value),
+            _ => *value = prune(value, |member| member.is_null() || has_directive(member), |_| false),
         }
     }
     patch
@@ -40,21 +41,8 @@ fn of_list(items: &mut [Value], original: &[Value], meta: PatchMeta) {
     for item in items {
         let same = |other: &&Value| other.get(meta.merge_key).is_some_and(|key| item.get(meta.merge_key) == Some(key));
         let same = original.iter().find(same).and_then(Value::as_map);
-        if let (Some(same), Some(members)) = (same, item.as_map_mut().filter(|members| !members.contains_key(DIRECTIVE_MARKER))) {
+        if let (Some(same), Some(members)) = (same, item.as_map_mut().filter(|members| !members.contains_key(DIRECTIVE))) {
             *members = of_map(std::mem::take(members), same, meta.schema);
         }
-    }
-}
-
-/// Models `discardNullValuesFromPatch` and `removeDirectives`.
-fn without_nulls(value: &mut Value) {
-    match &mut value.data {
-        Data::Map(members) => {
-            let is_directive = |value: &Value| value.as_map().is_some_and(|members| members.contains_key(DIRECTIVE_MARKER));
-            members.retain(|_, member| !member.is_null() && !is_directive(member));
-            members.values_mut().for_each(without_nulls);
-        }
-        Data::List(items) => items.iter_mut().for_each(without_nulls),
-        _ => {}
     }
 }

@@ -154,25 +154,10 @@ fn json_patches() {
         ("count from the end", r#"[{"op":"remove","path":"/metadata/finalizers/-1"}]"#, "metadata.finalizers", r#"["x/a"]"#),
         ("move", r#"[{"op":"move","from":"/metadata/labels/app","path":"/metadata/labels/b"}]"#, "metadata.labels", r#"{"b":"web"}"#),
         ("copy", r#"[{"op":"copy","from":"/spec/replicas","path":"/metadata/labels/n"}]"#, "metadata.labels", r#"{"app":"web","n":3}"#),
-        (
-            "test",
-            r#"[{"op":"test","path":"/spec/replicas","value":4}]"#,
-            "",
-            "unprocessable: testing value /spec/replicas failed: test failed",
-        ),
-        (
-            "remove what is not there",
-            r#"[{"op":"remove","path":"/spec/x"}]"#,
-            "",
-            "unprocessable: Unable to remove nonexistent key: x: missing value",
-        ),
-        (
-            "go where nothing is",
-            r#"[{"op":"add","path":"/x/y","value":1}]"#,
-            "",
-            "unprocessable: doc is missing path: \"/x/y\": missing value",
-        ),
-        ("no such operation", r#"[{"op":"jump","path":"/x"}]"#, "", "unprocessable: Unexpected kind: jump"),
+        ("test", r#"[{"op":"test","path":"/spec/replicas","value":4}]"#, "", "unprocessable: operation 0 fails"),
+        ("remove what is not there", r#"[{"op":"remove","path":"/spec/x"}]"#, "", "unprocessable: operation 0 fails"),
+        ("go where nothing is", r#"[{"op":"add","path":"/x/y","value":1}]"#, "", "unprocessable: operation 0 fails"),
+        ("no such operation", r#"[{"op":"jump","path":"/x"}]"#, "", "unprocessable: operation 0 fails"),
         (
             "an operation's name is a string",
             r#"[{"op":3,"path":"/x"}]"#,
@@ -191,7 +176,7 @@ fn json_patches() {
     }
     let doubling: Vec<String> = (0..100).map(|i| format!(r#"{{"op":"copy","from":"/spec","path":"/spec/x{i}"}}"#)).collect();
     let refused = patched(PatchType::Json, &format!("[{}]", doubling.join(",")), "");
-    assert!(refused.ends_with("exceeding the limit 3145728"), "{refused}");
+    assert_eq!(refused, "unprocessable: operation 13 fails", "the copies exceed 3 MiB");
     let patch = read(r#"[{"op":"add","path":"/x","value":1,"extra":2}]"#);
     let patched = apply(PatchType::Json, &read(DEPLOYMENT), &patch).expect("unknown members are reported, not rejected");
     assert_eq!(patched.strict_errors, ["json patch unknown field \"[0].extra\""]);

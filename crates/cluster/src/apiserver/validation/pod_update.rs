@@ -5,7 +5,7 @@
 
 use rollscope_api::errors::FieldError;
 use rollscope_api::pod::Pod;
-use rollscope_api::value::{Data, Value};
+use rollscope_api::value::Value;
 
 const UPDATABLE: &str = "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only \
                          additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was \
@@ -22,12 +22,12 @@ pub(in crate::apiserver) fn validate(new: &Pod, old: &Pod) -> Vec<FieldError> {
         }
     }
     let mut errors = validate_deadline(before, after);
-    let kept = |old: &&Value| items(after, "tolerations").iter().any(|new| same_toleration(new, old));
-    if !items(before, "tolerations").iter().all(|old| kept(&old)) {
+    let is_kept = |old| items(after, "tolerations").iter().any(|new| changed_fields(old, new).all(|name| name == "tolerationSeconds"));
+    if !items(before, "tolerations").iter().all(is_kept) {
         let message = "existing toleration can not be modified except its tolerationSeconds";
         errors.push(FieldError::forbidden("spec.tolerations", message));
     }
-    if munged_pod_spec(after, before) != *before || new.node_name != old.node_name {
+    if !differ_only_where_allowed(before, after) || new.node_name != old.node_name {
         errors.push(FieldError::forbidden("spec", format!("pod updates may not change fields other than {UPDATABLE}\n")));
     }
     errors
@@ -53,42 +53,19 @@ fn validate_deadline(before: &Value, after: &Value) -> Vec<FieldError> {
     }
 }
 
-/// Returns whether two tolerations are equal apart from `tolerationSeconds`.
-fn same_toleration(a: &Value, b: &Value) -> bool {
-    let without_seconds = |toleration: &Value| {
-        let mut members = toleration.as_map().cloned().unwrap_or_default();
-        members.remove("tolerationSeconds");
-        members
-    };
-    without_seconds(a) == without_seconds(b)
-}
-
-/// Returns the new spec with the old values of all fields that can change. It equals the old spec if nothing else changed.
-fn munged_pod_spec(after: &Value, before: &Value) -> Value {
-    let mut spec = after.clone();
-    for key in ["activeDeadlineSeconds", "tolerations"] {
-        set_or_remove(&mut spec, key, before.get(key).cloned());
-    }
-    for key in ["containers", "initContainers"] {
-        let Data::List(containers) = &mut spec.entry(key).data else {
-            set_or_remove(&mut spec, key, None);
-            continue;
-        };
-        for (container, old) in containers.iter_mut().zip(items(before, key)) {
-            set_or_remove(container, "image", old.get("image").cloned());
+fn differ_only_where_allowed(before: &Value, after: &Value) -> bool {
+    changed_fields(before, after).all(|name| match name {
+        "activeDeadlineSeconds" | "tolerations" => true,
+        "containers" | "initContainers" => {
+            items(before, name).iter().zip(items(after, name)).flat_map(|(old, new)| changed_fields(old, new)).all(|name| name == "image")
         }
-    }
-    let grace = |spec: &Value| spec.get("terminationGracePeriodSeconds").and_then(Value::as_i64);
-    if grace(before).is_some_and(|seconds| seconds < 0) && grace(after) == Some(1) {
-        set_or_remove(&mut spec, "terminationGracePeriodSeconds", before.get("terminationGracePeriodSeconds").cloned());
-    }
-    spec
+        "terminationGracePeriodSeconds" => matches!([before, after].map(|spec| spec.get(name)?.as_i64()), [Some(..0), Some(1)]),
+        _ => false,
+    })
 }
 
-fn set_or_remove(value: &mut Value, key: &str, member: Option<Value>) {
-    let Some(members) = value.as_map_mut() else { return };
-    match member {
-        Some(member) => members.insert(key.to_string(), member),
-        None => members.remove(key),
-    };
+/// Iterates over the keys whose values differ between two maps. A key can occur twice.
+fn changed_fields<'a>(old: &'a Value, new: &'a Value) -> impl Iterator<Item = &'a str> {
+    let names = [old, new].into_iter().filter_map(Value::as_map).flatten().map(|(name, _)| name.as_str());
+    names.filter(|name| old.get(name) != new.get(name))
 }

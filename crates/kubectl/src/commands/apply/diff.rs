@@ -1,227 +1,212 @@
-//! Computes the strategic merge patch that turns one object into another.
+//! Computes strategic merge patches, in one walk over three versions of an object.
 //!
-//! Models `CreateTwoWayMergePatch`, `CreateThreeWayMergePatch` and `diffMaps`
-//! (k8s.io/apimachinery/pkg/util/strategicpatch/patch.go). Leaves out: `patchStrategy: replace`, which no modelled type uses.
+//! A patch sets what is wanted and not live, and removes what is owned and no longer wanted. Gives the results of
+//! `CreateTwoWayMergePatch` and `CreateThreeWayMergePatch` (k8s.io/apimachinery/pkg/util/strategicpatch). Leaves out:
+//! `patchStrategy: replace`, which no modelled type uses.
 
+use crate::fields::{NULL, at, members};
 use rollscope_api::value::{Data, Map, Value};
-use rollscope_cluster::apiserver::patch::go_print;
-use rollscope_cluster::apiserver::patch::strategic::{
-    DELETE_FROM_PRIMITIVE_LIST_PREFIX, DIRECTIVE_MARKER, MergeOptions, RETAIN_KEYS_DIRECTIVE, SET_ELEMENT_ORDER_PREFIX, merge_map,
-};
+use rollscope_cluster::apiserver::patch::lists::{check_order, hold_maps, key_of};
+use rollscope_cluster::apiserver::patch::strategic::{DIRECTIVE, ORDER, REMOVALS, RETAIN_KEYS};
 use rollscope_cluster::apiserver::patch::strategies::{PatchMeta, PatchSchema};
-use std::cmp::Ordering;
-use std::mem::discriminant;
+use rollscope_cluster::apiserver::patch::{PatchError, go_print};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Models `DiffOptions`. `SetElementOrder` is always on.
-#[derive(Clone, Copy, Debug, Default)]
-struct Options {
-    ignore_changes_and_additions: bool,
-    ignore_deletions: bool,
-    build_retain_keys_directive: bool,
+/// The versions of an object, or of a part of it. A missing part is null.
+#[derive(Clone, Copy)]
+pub(crate) struct Versions<'a> {
+    /// The fields that the patch may remove.
+    owned: &'a Value,
+    /// `None` to find only removals.
+    live: Option<&'a Value>,
+    wanted: &'a Value,
+    is_apply: bool,
 }
 
-/// Returns the patch that turns `original` into `modified`. Models `CreateTwoWayMergePatch`.
-pub(crate) fn two_way_merge_patch(original: &Value, modified: &Value, schema: PatchSchema) -> Result<Value, String> {
-    diff_maps(&map_of(original), &map_of(modified), schema, Options::default()).map(Value::from)
-}
+impl<'a> Versions<'a> {
+    /// Describes a change that may remove any field.
+    pub(crate) fn new(live: &'a Value, wanted: &'a Value) -> Self {
+        Versions { owned: live, live: Some(live), wanted, is_apply: false }
+    }
 
-/// Returns the patch that sets the fields of `modified` in `current` and deletes those that only `original` has. Other fields of
-/// `current` stay as they are. Models `CreateThreeWayMergePatch`.
-pub(crate) fn three_way_merge_patch(original: &Value, modified: &Value, current: &Value, schema: PatchSchema) -> Result<Value, String> {
-    let modified = map_of(modified);
-    let delta = diff_maps(&map_of(current), &modified, schema, Options { ignore_deletions: true, ..Options::default() })?;
-    let deletions = diff_maps(&map_of(original), &modified, schema, Options { ignore_changes_and_additions: true, ..Options::default() })?;
-    let keep_directives = MergeOptions { merge_parallel_list: false, ignore_unmatched_nulls: false };
-    let patch = merge_map(deletions, delta, schema, keep_directives);
-    patch.map(Value::from).map_err(|error| rollscope_api::errors::ApiError::from(error).message)
-}
+    /// Limits removals to the fields of the manifest that was applied last.
+    pub(crate) fn with_last_applied(self, owned: &'a Value) -> Self {
+        Versions { owned, is_apply: true, ..self }
+    }
 
-fn map_of(value: &Value) -> Map {
-    value.as_map().cloned().unwrap_or_default()
-}
+    pub(crate) fn patch(self, schema: PatchSchema) -> Result<Value, String> {
+        self.of_map(PatchMeta { schema, ..PatchMeta::default() }).map(Value::from).map_err(|error| match error {
+            PatchError::Unprocessable(message) => message,
+            other => rollscope_api::errors::ApiError::from(other).message,
+        })
+    }
 
-fn diff_maps(original: &Map, modified: &Map, schema: PatchSchema, options: Options) -> Result<Map, String> {
-    let mut patch = Map::new();
-    for (key, value) in modified {
-        let Some(before) = original.get(key) else {
-            if !options.ignore_changes_and_additions {
-                patch.insert(key.clone(), value.clone());
+    fn field(self, name: &str) -> Self {
+        Versions { owned: at(self.owned, &[name]), live: self.live.map(|live| at(live, &[name])), wanted: at(self.wanted, &[name]), ..self }
+    }
+
+    fn removals(self) -> Self {
+        Versions { live: None, ..self }
+    }
+
+    fn of_map(self, meta: PatchMeta) -> Result<Map, PatchError> {
+        let unwanted = |version| members(version, &[]).into_iter().filter(|(name, _)| self.wanted.get(name).is_none());
+        let mut patch: Map = unwanted(self.owned).map(|(name, _)| (name.to_string(), Value::null())).collect();
+        let wanted = members(self.wanted, &[]);
+        for &(name, value) in &wanted {
+            let tags = meta.schema.lookup(name);
+            let change = match value.data {
+                Data::Map(_) => self.field(name).of_inner_map(tags)?,
+                Data::List(_) if tags.merge => self.of_list(name, meta, &mut patch)?,
+                _ => self.live.filter(|live| live.get(name) != Some(value)).map(|_| value.clone()),
+            };
+            if let Some(change) = change {
+                patch.insert(name.to_string(), change);
             }
-            continue;
+        }
+        if meta.retain_keys && (!patch.is_empty() || self.live.is_some_and(|live| unwanted(live).next().is_some())) {
+            let names = wanted.iter().filter(|(_, value)| !value.is_null()).map(|(name, _)| Value::from(*name));
+            add_directive(&mut patch, RETAIN_KEYS.into(), names.collect());
+        }
+        Ok(patch)
+    }
+
+    /// Returns `None` if nothing changes. A new map is sent as it is.
+    fn of_inner_map(self, meta: PatchMeta) -> Result<Option<Value>, PatchError> {
+        if self.live.is_some_and(|live| live.as_map().is_none()) && self.removals().of_map(meta)?.is_empty() {
+            return Ok(Some(self.wanted.clone()));
+        }
+        Ok(Some(self.of_map(meta)?).filter(|patch| !patch.is_empty()).map(Value::from))
+    }
+
+    /// Returns the patch for the merged list in the field `name`, and adds its directives to the patch of this map.
+    fn of_list(self, name: &str, parent: PatchMeta, patch: &mut Map) -> Result<Option<Value>, PatchError> {
+        let (list, meta) = (self.field(name), parent.schema.lookup(name));
+        let [owned, live, wanted] = [list.owned, list.live.unwrap_or(&NULL), list.wanted].map(Value::items);
+        let is_new = live.is_empty() && list.live.is_some_and(|live| live != list.wanted);
+        let has_maps = |old: &[Value]| if old.is_empty() { Ok(false) } else { hold_maps(old, wanted) };
+        let (entries, order) = if !(has_maps(live)? | has_maps(owned)?) {
+            let [removed, sorted_live] = [missing_from(wanted, owned), live.to_vec()].map(|mut scalars| {
+                scalars.sort_by_key(go_print);
+                scalars
+            });
+            // kubectl takes the live list to be sorted, so it sends the order of an unsorted one even if nothing has changed.
+            let is_settled = removed.is_empty() && (live.is_empty() || sorted_live == wanted);
+            add_directive(patch, format!("{REMOVALS}/{name}"), removed);
+            let added = if is_new { wanted.to_vec() } else { list.live.map(|_| missing_from(live, wanted)).unwrap_or_default() };
+            (added, if is_settled { Vec::new() } else { wanted.to_vec() })
+        } else if is_new && list.removals().entries(meta)?.is_empty() {
+            (wanted.to_vec(), Vec::new())
+        } else {
+            let mut entries = list.entries(meta)?;
+            let [live_order, order] = [live, wanted].map(|items| items.iter().map(|item| only_key(item, meta)).collect::<Vec<_>>());
+            let repeats_key = |items| by_key(items, meta).is_ok_and(|groups| groups.len() < items.len());
+            let has_repeats = self.is_apply && list.live.is_some() && (repeats_key(owned) || repeats_key(wanted));
+            if has_repeats && !self.removals().of_map(parent)?.is_empty() {
+                entries = list.entries_with_repeated_keys(&order, meta)?;
+            }
+            let is_settled = entries.is_empty() && (live.is_empty() || live_order == order);
+            (entries, if is_settled { Vec::new() } else { order })
         };
-        if key == DIRECTIVE_MARKER {
-            if before != value {
-                patch.insert(key.clone(), value.clone());
-            }
-            continue;
-        }
-        match (&before.data, &value.data) {
-            (Data::Map(before), Data::Map(after)) => {
-                let meta = schema.lookup(key);
-                let options = Options { build_retain_keys_directive: meta.retain_keys, ..options };
-                let inner = diff_maps(before, after, meta.schema, options)?;
-                if !inner.is_empty() {
-                    patch.insert(key.clone(), Value::from(inner));
-                }
-            }
-            (Data::List(before), Data::List(after)) if schema.lookup(key).merge => {
-                diff_merged_list(&mut patch, key, (before, after), schema.lookup(key), options)?;
-            }
-            _ if options.ignore_changes_and_additions || before == value => {}
-            _ => {
-                patch.insert(key.clone(), value.clone());
+        add_directive(patch, format!("{ORDER}/{name}"), order);
+        Ok((is_new || !entries.is_empty()).then(|| entries.into()))
+    }
+
+    /// Returns the patches for a list of maps in the wanted order, then the deletions by key. Equal keys pair up from the end.
+    fn entries(self, meta: PatchMeta) -> Result<Vec<Value>, PatchError> {
+        let [live, wanted, owned] = [self.live.unwrap_or(&NULL), self.wanted, self.owned].map(|list| by_key(list.items(), meta));
+        let (mut live, mut wanted, mut owned) = (live?, wanted?, owned?);
+        let mut entries = Vec::new();
+        for key in self.wanted.items().iter().map(|item| at(item, &[meta.merge_key])) {
+            let take = |groups: &mut Groups<'a>| groups.get_mut(&go_print(key))?.pop();
+            while let Some(item) = take(&mut wanted) {
+                let [owned, live] = [&mut owned, &mut live].map(|groups| take(groups).unwrap_or(&NULL));
+                let element = Versions { owned, live: self.live.and(Some(live)), wanted: item, ..self };
+                entries.extend(element.of_inner_map(meta)?.map(|entry| union(entry, only_key(item, meta))));
             }
         }
+        entries.extend(owned.values().flatten().map(|item| union(only_key(item, meta), Value::map([(DIRECTIVE, "delete".into())]))));
+        Ok(entries)
     }
-    if !options.ignore_deletions {
-        for key in original.keys().filter(|key| !modified.contains_key(key)) {
-            patch.insert(key.clone(), Value::null());
+
+    /// Reproduces a flaw of `apply`: if it removes anything from a list, all changes for a key go to the first entry with that key.
+    /// So a manifest that drops one of two variables named `A` loses both.
+    fn entries_with_repeated_keys(self, order: &[Value], meta: PatchMeta) -> Result<Vec<Value>, PatchError> {
+        let (mut entries, changes) = (self.removals().entries(meta)?, Versions { owned: &NULL, ..self }.entries(meta)?);
+        let is_new = self.live.is_some_and(|live| live.items().is_empty());
+        let changes = if is_new { self.wanted.items().to_vec() } else { changes };
+        check_order(&changes, order, meta)?;
+        let folds = !entries.is_empty();
+        for change in changes {
+            match entries.iter_mut().find(|entry| folds && entry.get(meta.merge_key) == change.get(meta.merge_key)) {
+                Some(entry) => *entry = union(std::mem::take(entry), change),
+                None => entries.push(change),
+            }
         }
-    }
-    if options.build_retain_keys_directive {
-        retain_keys(&mut patch, original, modified);
-    }
-    Ok(patch)
-}
-
-/// Adds the directive `$retainKeys` if anything changes. Models the end of `diffMaps`.
-fn retain_keys(patch: &mut Map, original: &Map, modified: &Map) {
-    let kept: Vec<Value> = modified.iter().filter(|(_, value)| !value.is_null()).map(|(key, _)| Value::from(key.as_str())).collect();
-    let has_additional = original.keys().any(|key| !modified.contains_key(key));
-    if !kept.is_empty() && (!patch.is_empty() || has_additional) {
-        patch.insert(RETAIN_KEYS_DIRECTIVE.into(), Value::from(kept));
+        let rank = |entry: &Value| order.iter().position(|key| *key == only_key(entry, meta) && entry.get(DIRECTIVE).is_none());
+        entries.sort_by_cached_key(|entry| rank(entry).unwrap_or(order.len()));
+        Ok(entries)
     }
 }
 
-/// Adds the changes, deletions and new order of a merged list to the patch. Models `handleSliceDiff`.
-fn diff_merged_list(
-    patch: &mut Map,
-    key: &str,
-    (original, modified): (&[Value], &[Value]),
-    meta: PatchMeta,
-    options: Options,
-) -> Result<(), String> {
-    if original.is_empty() {
-        if !modified.is_empty() && !options.ignore_changes_and_additions {
-            patch.insert(key.to_string(), Value::from(modified.to_vec()));
-        }
-        return Ok(());
+type Groups<'a> = BTreeMap<String, Vec<&'a Value>>;
+
+fn by_key(list: &[Value], meta: PatchMeta) -> Result<Groups<'_>, PatchError> {
+    let mut groups = Groups::new();
+    for item in list {
+        groups.entry(go_print(key_of(item, meta)?)).or_default().push(item);
     }
-    let first = &original[0];
-    if original.iter().chain(modified).any(|item| discriminant(&item.data) != discriminant(&first.data)) {
-        let lists = Value::from(vec![Value::from(original.to_vec()), Value::from(modified.to_vec())]);
-        return Err(format!("list element types are not identical: {}", go_print(&lists)));
-    }
-    if matches!(first.data, Data::List(_)) {
-        return Err("lists of lists are not supported".into());
-    }
-    let has_maps = matches!(first.data, Data::Map(_));
-    let options = Options { build_retain_keys_directive: meta.retain_keys, ..options };
-    let diff = if has_maps { diff_maps_in_list(original, modified, meta, options)? } else { diff_scalars(original, modified, options) };
-    for (key, list) in [
-        (key.to_string(), diff.changed),
-        (format!("{DELETE_FROM_PRIMITIVE_LIST_PREFIX}/{key}"), diff.deleted),
-        (format!("{SET_ELEMENT_ORDER_PREFIX}/{key}"), diff.order),
-    ] {
-        if !list.is_empty() {
-            patch.insert(key, Value::from(list));
-        }
-    }
-    Ok(())
+    Ok(groups)
 }
 
-/// The parts of a list's patch.
-#[derive(Default)]
-struct ListDiff {
-    changed: Vec<Value>,
-    deleted: Vec<Value>,
-    order: Vec<Value>,
+fn only_key(item: &Value, meta: PatchMeta) -> Value {
+    Value::map([(meta.merge_key, at(item, &[meta.merge_key]).clone())])
 }
 
-/// Compares lists of maps. The result has changed elements in the order of `modified`, then deletions. Models `diffLists`.
-fn diff_maps_in_list(original: &[Value], modified: &[Value], meta: PatchMeta, options: Options) -> Result<ListDiff, String> {
-    let key = meta.merge_key;
-    let (before, after) = (keyed(original, key)?, keyed(modified, key)?);
-    let (mut changed, deleted) = diff_sorted(sorted(&before), sorted(&after), meta, options)?;
-    changed.sort_by_key(|value| modified.iter().position(|other| other.get(key) == value.get(key)));
-    changed.extend(deleted);
-    let same_order = before.iter().map(|(name, _)| name).eq(after.iter().map(|(name, _)| name));
-    let has_changes = !changed.is_empty();
-    let sets_order = (!options.ignore_changes_and_additions && (has_changes || !same_order)) || (!options.ignore_deletions && has_changes);
-    let order = |value: &Value| Value::map([(key, value.get(key).cloned().unwrap_or_default())]);
-    Ok(ListDiff { changed, deleted: Vec::new(), order: if sets_order { modified.iter().map(order).collect() } else { Vec::new() } })
+/// Returns the distinct candidates that a list lacks.
+fn missing_from(list: &[Value], candidates: &[Value]) -> Vec<Value> {
+    let mut seen: BTreeSet<String> = list.iter().map(Value::to_json).collect();
+    candidates.iter().filter(|candidate| seen.insert(candidate.to_json())).cloned().collect()
 }
 
-/// Sorts elements by merge key and reverses those with equal keys. Models `sortMapsBasedOnField`, whose `Less` is true for equal keys.
-fn sorted<'a>(keyed: &[(String, &'a Value)]) -> Vec<(String, &'a Value)> {
-    let mut keyed: Vec<(String, &Value)> = keyed.iter().rev().cloned().collect();
-    keyed.sort_by(|(a, _), (b, _)| a.cmp(b));
-    keyed
+/// Joins two maps at any depth. Of two other values the second wins.
+fn union(mut first: Value, second: Value) -> Value {
+    let (Some(map), Some(other)) = (first.as_map_mut(), second.as_map()) else { return second };
+    for (name, value) in other.clone() {
+        let joined = union(map.remove(&name).unwrap_or_default(), value);
+        map.insert(name, joined);
+    }
+    first
 }
 
-/// Compares two sorted lists. Returns the changed and added elements, then the deletions. Models `diffListsOfMaps`.
-fn diff_sorted(
-    before: Vec<(String, &Value)>,
-    after: Vec<(String, &Value)>,
-    meta: PatchMeta,
-    options: Options,
-) -> Result<(Vec<Value>, Vec<Value>), String> {
-    let key = meta.merge_key;
-    let key_of = |value: &Value| value.get(key).cloned().unwrap_or_default();
-    let (mut before, mut after) = (before.into_iter().peekable(), after.into_iter().peekable());
-    let (mut changed, mut deleted) = (Vec::new(), Vec::new());
-    loop {
-        let order = match (before.peek(), after.peek()) {
-            (None, None) => return Ok((changed, deleted)),
-            (Some((old, _)), Some((new, _))) => old.cmp(new),
-            (Some(_), None) => Ordering::Less,
-            (None, Some(_)) => Ordering::Greater,
+fn add_directive(patch: &mut Map, name: String, list: Vec<Value>) {
+    if !list.is_empty() {
+        patch.insert(name, list.into());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::manifests::first_document;
+    use rollscope_cluster::apiserver::patch::strategic;
+
+    #[test]
+    fn apply_removes_only_what_it_has_set() {
+        let schema = PatchSchema::of_kind("apps/v1", "Deployment");
+        let with_variables = |names: &str| {
+            let env = names.chars().map(|name| format!("{{name: {name}}}")).collect::<Vec<_>>().join(", ");
+            first_document(&format!("spec: {{template: {{spec: {{containers: [{{name: c, env: [{env}]}}]}}}}}}")).expect("valid YAML")
         };
-        let old = if order.is_le() { before.next() } else { None };
-        let new = if order.is_ge() { after.next() } else { None };
-        match (old, new) {
-            (Some((_, old)), Some((_, new))) => {
-                let mut inner = diff_maps(&map_of(old), &map_of(new), meta.schema, options)?;
-                if !inner.is_empty() {
-                    inner.insert(key.to_string(), key_of(new));
-                    changed.push(Value::from(inner));
-                }
-            }
-            (None, Some((_, new))) if !options.ignore_changes_and_additions => changed.push(new.clone()),
-            (Some((_, old)), None) if !options.ignore_deletions => {
-                deleted.push(Value::map([(DIRECTIVE_MARKER, Value::from("delete")), (key, key_of(old))]));
-            }
-            _ => {}
+        for (what, versions) in [
+            ("a variable set by hand stays", ["AB", "ABC", "A", "AC"]),
+            ("a variable removed by hand returns", ["AB", "B", "AB", "AB"]),
+            ("others stay before what followed them", ["AC", "ABCD", "XCA", "XBCAD"]),
+            ("dropping one of two equal names removes both", ["AAB", "AAB", "AB", "B"]),
+        ] {
+            let [applied, live, wanted, result] = versions.map(with_variables);
+            let patch = Versions::new(&live, &wanted).with_last_applied(&applied).patch(schema).expect(what);
+            assert_eq!(strategic::apply(live, &patch, schema), Ok(result), "{what}");
         }
     }
-}
-
-/// Returns each element of a list with its merge key as text.
-fn keyed<'a>(list: &'a [Value], key: &str) -> Result<Vec<(String, &'a Value)>, String> {
-    let with_key = |value: &'a Value| match value.get(key) {
-        Some(name) => Ok((go_print(name), value)),
-        None => Err(format!("map: {} does not contain declared merge key: {key}", go_print(value))),
-    };
-    list.iter().map(with_key).collect()
-}
-
-/// Models `diffListsOfScalars`.
-fn diff_scalars(original: &[Value], modified: &[Value], options: Options) -> ListDiff {
-    let missing_in = |from: &[Value], other: &[Value]| {
-        let mut values: Vec<Value> = Vec::new();
-        for value in from {
-            if !other.contains(value) && !values.contains(value) {
-                values.push(value.clone());
-            }
-        }
-        values
-    };
-    let changed = if options.ignore_changes_and_additions { Vec::new() } else { missing_in(modified, original) };
-    let mut deleted = if options.ignore_deletions { Vec::new() } else { missing_in(original, modified) };
-    deleted.sort_by_key(go_print);
-    // Upstream has sorted `original` in place by now. So an unsorted list gets its order set even if nothing has changed.
-    let mut sorted = original.to_vec();
-    sorted.sort_by_key(go_print);
-    let sets_order = (!options.ignore_deletions && !deleted.is_empty()) || (!options.ignore_changes_and_additions && sorted != modified);
-    ListDiff { changed, deleted, order: if sets_order { modified.to_vec() } else { Vec::new() } }
 }

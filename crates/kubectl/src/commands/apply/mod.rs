@@ -4,7 +4,7 @@
 
 mod diff;
 
-pub(crate) use diff::two_way_merge_patch;
+pub(crate) use diff::Versions;
 
 use crate::context::Context;
 use crate::dry_run::DryRun;
@@ -19,7 +19,7 @@ use crate::update;
 use rollscope_api::decode::drop_null_members;
 use rollscope_api::go_text;
 use rollscope_api::value::Value;
-use rollscope_cluster::apiserver::patch::strategic::{MergeOptions, merge_map};
+use rollscope_cluster::apiserver::patch::strategic;
 use rollscope_cluster::apiserver::patch::strategies::PatchSchema;
 use rollscope_cluster::apiserver::request::{DeleteOptions, PatchType};
 use rollscope_cluster::object::Resource;
@@ -126,7 +126,7 @@ fn configure(context: &mut Context<'_>, call: &Call, info: &Info, current: Value
     let original = last_applied.and_then(first_document).unwrap_or_else(|| Value::map([]));
     let patch_error =
         |error: CommandError, patch: &str| error.with_source(&format!("applying patch:\n{patch}\nto:\n{}\nfor:", describe(info)), "STDIN");
-    let patch = match diff::three_way_merge_patch(&original, &modified, &current, schema_of(info.resource)) {
+    let patch = match Versions::new(&current, &modified).with_last_applied(&original).patch(schema_of(info.resource)) {
         Ok(patch) => patch,
         Err(reason) => {
             // kubectl tries three sources of the schema. All give the same error, and the first two attempts print it as a warning.
@@ -161,9 +161,7 @@ fn patch_creation_error(original: &str, modified: &Value, current: &Value, reaso
 
 fn send(context: &mut Context<'_>, info: &Info, current: &Value, patch: &Value, dry_run: DryRun) -> Result<Value, CommandError> {
     if dry_run == DryRun::Client {
-        let (current_members, patch) = (current.as_map().cloned().unwrap_or_default(), patch.as_map().cloned().unwrap_or_default());
-        let merged = merge_map(current_members, patch, schema_of(info.resource), MergeOptions::SERVER);
-        return Ok(Value::from(merged.map_err(rollscope_api::errors::ApiError::from)?));
+        return Ok(strategic::apply(current.clone(), patch, schema_of(info.resource)).map_err(rollscope_api::errors::ApiError::from)?);
     }
     update::patch(context, info, PatchType::Strategic, patch, dry_run == DryRun::Server)
 }

@@ -1,43 +1,26 @@
 //! Prints the Events at the end of a description. Models `searchEvents` and `DescribeEvents`.
 
-use super::writer::Writer;
+use super::layout::{fill, lines};
 use crate::commands::get::sort_events;
 use crate::context::Context;
 use crate::fields::{number, since, text, time};
-use crate::tabwriter::TabWriter;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
 
-/// Finishes a description with the Events about its object.
-pub(super) fn describe(context: &Context<'_>, resource: Resource, object: &Value, mut w: Writer) -> String {
-    let mut events = search(context, resource, object);
-    if events.is_empty() {
-        w.pair("Events", "<none>");
-        return w.finish();
-    }
-    sort_events(&mut events);
-    let now = context.cluster.now();
-    let mut table = Writer::default();
-    table.line(0, "Events:\n  Type\tReason\tAge\tFrom\tMessage\n  ----\t------\t----\t----\t-------");
-    events.iter().for_each(|event| table.line(1, row(event, now)));
-    // Upstream flushes the text before the table, so their columns are aligned separately.
-    format!("{}{}", w.finish(), TabWriter::for_descriptions().align(&table.raw()))
-}
+const EVENTS: &str = "Events:\n  Type\tReason\tAge\tFrom\tMessage\n  ----\t------\t----\t----\t-------\n{$rows}\n";
+const ROW: &str = "  {type}\t{reason}\t{$age}\t{$source}\t[{involvedObject.fieldPath}: ]{$message}";
 
-fn row(event: &Value, now: SimTime) -> String {
-    let interval = interval(event, now);
-    let source = match text(event, &["source", "component"]) {
-        "" => text(event, &["reportingComponent"]),
-        component => component,
-    };
-    let mut message = text(event, &["message"]).trim().to_string();
-    let path = text(event, &["involvedObject", "fieldPath"]);
-    if !path.is_empty() {
-        message = format!("{path}: {message}");
-    }
-    let (kind, reason) = (text(event, &["type"]), text(event, &["reason"]));
-    format!("{kind}\t{reason}\t{interval}\t{source}\t{message}")
+pub(super) fn describe(context: &Context<'_>, resource: Resource, object: &Value) -> String {
+    let mut events = search(context, resource, object);
+    sort_events(&mut events);
+    let rows = lines(events.iter().map(|event| {
+        let sources = [text(event, &["source", "component"]), text(event, &["reportingComponent"])];
+        let source = sources.into_iter().find(|source| !source.is_empty()).unwrap_or_default();
+        let age = interval(event, context.cluster.now());
+        fill(ROW, event, &[("age", &age), ("source", source), ("message", text(event, &["message"]).trim())])
+    }));
+    fill(if rows.is_empty() { "Events:\t<none>\n" } else { EVENTS }, object, &[("rows", &rows)])
 }
 
 /// Returns the time since an Event: `12s`, or `12s (x3 over 40s)` if it was repeated. Models `getInterval`.

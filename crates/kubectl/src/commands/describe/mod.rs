@@ -1,25 +1,25 @@
 //! `kubectl describe`. `workloads.rs` describes Deployments and ReplicaSets, `pod.rs` Pods, `node.rs` Nodes, `stored.rs` all other
-//! resources. Models k8s.io/kubectl/pkg/cmd/describe and pkg/describe.
+//! resources. Each fills in layouts, which `layout.rs` explains. Gives the output of k8s.io/kubectl/pkg/describe.
 
+mod container;
 mod events;
+mod layout;
 mod node;
 mod pod;
 mod stored;
-mod template;
 mod volumes;
 mod workloads;
-mod writer;
 
 pub(crate) use events::interval;
-pub(crate) use template::describe_pod_template;
+pub(crate) use pod::describe_pod_template;
 
 use crate::context::Context;
 use crate::error::CommandError;
 use crate::find::{self, Found, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::Outcome;
+use crate::tabwriter::TabWriter;
 use rollscope_cluster::object::Resource;
-use writer::Writer;
 
 pub(crate) const FLAGS: &[Flag] =
     &[short("all-namespaces", 'A', FlagType::Bool), flag("show-events", FlagType::Bool), flag("chunk-size", FlagType::Int(64))];
@@ -39,18 +39,12 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     {
         return describe_matching(context, call, error.clone(), resource, prefix);
     }
-    let mut first = true;
+    let mut texts = Vec::new();
     for info in &found.infos {
-        match describe(context, info, with_events) {
-            Ok(text) => {
-                context.out.push_str(if first { "" } else { "\n\n" });
-                context.out.push_str(&text);
-                first = false;
-            }
-            Err(error) if errors.contains(&error) => {}
-            Err(error) => errors.push(error),
-        }
+        let described = describe(context, info, with_events).map(|text| texts.push(text));
+        errors.extend(described.err().filter(|error| !errors.contains(error)));
     }
+    context.out.push_str(&texts.join("\n\n"));
     if found.infos.is_empty() && errors.is_empty() {
         context.eprintln(match call.bool("all-namespaces") {
             true => "No resources found".to_string(),
@@ -71,30 +65,27 @@ fn describe_matching(
     let args = [resource.to_string()];
     let query = Query { args: &args, type_means_all: true, single_type: true, ..Query::default() };
     let Found { infos, .. } = find::find(context, call, query)?;
-    let mut found_any = false;
-    for info in infos.iter().filter(|info| info.name.starts_with(prefix)) {
-        found_any = true;
-        let text = describe(context, info, false)?;
-        context.println(text);
-    }
-    if found_any { Ok(Outcome::Done) } else { Err(not_found) }
+    let matching = infos.iter().filter(|info| info.name.starts_with(prefix));
+    let texts: Vec<String> = matching.map(|info| describe(context, info, false)).collect::<Result<_, _>>()?;
+    texts.iter().for_each(|text| context.println(text));
+    if texts.is_empty() { Err(not_found) } else { Ok(Outcome::Done) }
 }
 
 fn describe(context: &Context<'_>, info: &Info, with_events: bool) -> Result<String, CommandError> {
     let object = find::get(context, info.resource, &info.namespace, &info.name)?;
-    let mut w = Writer::default();
-    match info.resource {
-        Resource::Deployments => workloads::deployment(context, &object, &mut w),
-        Resource::ReplicaSets => workloads::replica_set(context, &object, &mut w),
-        Resource::Pods => pod::pod(context, &object, &mut w),
-        Resource::Nodes => node::node(context, &object, &mut w),
-        Resource::Services => stored::service(&object, &mut w),
-        Resource::ConfigMaps => stored::config_map(&object, &mut w),
-        Resource::ResourceQuotas => stored::resource_quota(&object, &mut w),
-        Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(&object, &mut w),
-        Resource::Namespaces => stored::namespace(context, &object, &mut w),
-        Resource::Events | Resource::Leases => stored::generic(&object, &mut w),
-    }
+    let text = match info.resource {
+        Resource::Deployments => workloads::deployment(context, &object),
+        Resource::ReplicaSets => workloads::replica_set(context, &object),
+        Resource::Pods => pod::pod(context, &object),
+        Resource::Nodes => node::node(context, &object),
+        Resource::Services => stored::service(&object),
+        Resource::ConfigMaps => stored::config_map(&object),
+        Resource::ResourceQuotas => stored::resource_quota(&object),
+        Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(&object),
+        Resource::Namespaces => stored::namespace(context, &object),
+        Resource::Events | Resource::Leases => stored::generic(&object),
+    };
     let can_have_events = !matches!(info.resource, Resource::ResourceQuotas | Resource::Namespaces | Resource::Events | Resource::Leases);
-    Ok(if with_events && can_have_events { events::describe(context, info.resource, &object, w) } else { w.finish() })
+    let events = if with_events && can_have_events { events::describe(context, info.resource, &object) } else { String::new() };
+    Ok(TabWriter::for_descriptions().align(&format!("{text}\n{events}")))
 }

@@ -1,92 +1,83 @@
 //! Describes Nodes. Leaves out: capacity, addresses and ResourceSlices, which Nodes do not have here.
 
-use super::writer::{Writer, rfc1123z};
+use super::layout::{each, fill, join, lines, rfc1123z, sorted_by};
 use crate::commands::api_resources::has_leases;
 use crate::context::Context;
-use crate::fields::{age, flag, items, members, name, namespace, text, time};
+use crate::fields::{age, items, members, name, namespace, text};
 use crate::tables::node_roles;
 use rollscope_api::quantity::{Format, Quantity};
 use rollscope_api::time::Time;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 
-/// Models `describeNode`.
-pub(super) fn node(context: &Context<'_>, object: &Value, w: &mut Writer) {
-    w.pair("Name", name(object));
-    w.pair("Roles", node_roles(object));
-    w.labels("Labels", object.at_path(&["metadata", "labels"]));
-    w.annotations("Annotations", object.at_path(&["metadata", "annotations"]));
-    w.pair("CreationTimestamp", rfc1123z(time(object, &["metadata", "creationTimestamp"])));
-    w.multiline("Taints", &taints(object));
-    w.pair("Unschedulable", flag(object, &["spec", "unschedulable"]).to_string());
-    lease(context, name(object), w);
-    let conditions = items(object, &["status", "conditions"]);
-    if !conditions.is_empty() {
-        w.line(0, "Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
-        w.line(1, "----\t------\t-----------------\t------------------\t------\t-------");
-    }
-    for condition in conditions {
-        let field = |key: &str| text(condition, &[key]);
-        let formatted_time = |key: &str| rfc1123z(time(condition, &[key]));
-        let (heartbeat, transition) = (formatted_time("lastHeartbeatTime"), formatted_time("lastTransitionTime"));
-        w.line(
-            1,
-            format!("{} \t{} \t{heartbeat} \t{transition} \t{} \t{}", field("type"), field("status"), field("reason"), field("message")),
-        );
-    }
-    w.line(0, "Addresses:");
-    items(object, &["status", "addresses"]).iter().for_each(|a| w.line(1, format!("{}:\t{}", text(a, &["type"]), text(a, &["address"]))));
-    w.line(0, "System Info:");
-    for (label, key) in [
-        ("Machine ID", "machineID"),
-        ("System UUID", "systemUUID"),
-        ("Boot ID", "bootID"),
-        ("Kernel Version", "kernelVersion"),
-        ("OS Image", "osImage"),
-        ("Operating System", "operatingSystem"),
-        ("Architecture", "architecture"),
-        ("Container Runtime Version", "containerRuntimeVersion"),
-        ("Kubelet Version", "kubeletVersion"),
-    ] {
-        w.line(1, format!("{label}:\t{}", text(object, &["status", "nodeInfo", key])));
-    }
-    pods(context, name(object), w);
-}
+const NODE: &str = "
+Name:\t{metadata.name}
+Roles:\t{$roles}
+Labels:\t{metadata.labels:labels|<none>}
+Annotations:\t{metadata.annotations:annotations|<none>}
+CreationTimestamp:\t{metadata.creationTimestamp:time}
+Taints:\t{$taints|<none>}
+Unschedulable:\t{spec.unschedulable|false}
+{$lease}
+[Conditions:
+  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage
+  ----\t------\t-----------------\t------------------\t------\t-------
+{$conditions}]
+Addresses:
+[{$addresses}]
+System Info:
+  Machine ID:\t{status.nodeInfo.machineID}
+  System UUID:\t{status.nodeInfo.systemUUID}
+  Boot ID:\t{status.nodeInfo.bootID}
+  Kernel Version:\t{status.nodeInfo.kernelVersion}
+  OS Image:\t{status.nodeInfo.osImage}
+  Operating System:\t{status.nodeInfo.operatingSystem}
+  Architecture:\t{status.nodeInfo.architecture}
+  Container Runtime Version:\t{status.nodeInfo.containerRuntimeVersion}
+  Kubelet Version:\t{status.nodeInfo.kubeletVersion}
+Non-terminated Pods:\t({$count} in total)
+  Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge
+  ---------\t----\t\t------------\t----------\t---------------\t-------------\t---
+[{$pods}]
+Allocated resources:
+  (Total limits may be over 100 percent, i.e., overcommitted.)
+  Resource\tRequests\tLimits
+  --------\t--------\t------
+{$totals}";
 
-/// Models `printNodeTaintsMultiline` and `Taint.ToString`.
-fn taints(object: &Value) -> Vec<String> {
-    let mut taints: Vec<&Value> = items(object, &["spec", "taints"]).iter().collect();
-    taints.sort_by_key(|taint| format!("{},{}", text(taint, &["effect"]), text(taint, &["key"])));
-    let line = |taint: &&Value| {
-        let (key, value, effect) = (text(taint, &["key"]), text(taint, &["value"]), text(taint, &["effect"]));
-        match (value, effect) {
-            ("", "") => key.to_string(),
-            ("", effect) => format!("{key}:{effect}"),
-            (value, "") => format!("{key}={value}:"),
-            (value, effect) => format!("{key}={value}:{effect}"),
-        }
+const CONDITION: &str = "  {type} \t{status} \t{lastHeartbeatTime:time} \t{lastTransitionTime:time} \t{reason} \t{message}";
+const LEASE: &str = "Lease:\n  HolderIdentity:\t{spec.holderIdentity|<unset>}\n  AcquireTime:\t{$acquired}\n  RenewTime:\t{$renewed}";
+
+pub(super) fn node(context: &Context<'_>, node: &Value) -> String {
+    let runs_here =
+        |pod: &Value| text(pod, &["spec", "nodeName"]) == name(node) && !matches!(text(pod, &["status", "phase"]), "Succeeded" | "Failed");
+    let pods: Vec<Value> = context.cluster.api_list(Resource::Pods, None).iter().map(|pod| pod.to_value()).filter(runs_here).collect();
+    let pod_row = |pod: &Value| {
+        let [cpu, memory] = ["cpu", "memory"].map(|resource| usage(std::slice::from_ref(pod), resource, PERCENTAGE_OF_ZERO));
+        format!("  {}\t{}\t\t{cpu}\t{memory}\t{}", namespace(pod), name(pod), age(pod, context.cluster.now()))
     };
-    taints.iter().map(line).collect()
+    let taints = sorted_by(items(node, &["spec", "taints"]), "{effect},{key}").map(|taint| fill("{key}[={value}]:{effect}", taint, &[]));
+    let totals = ["cpu", "memory", "ephemeral-storage"].map(|resource| format!("  {resource}\t{}", usage(&pods, resource, "0%")));
+    let parts: &[(&str, &str)] = &[
+        ("roles", &node_roles(node)),
+        ("taints", &join(taints, "\n\t")),
+        ("lease", &lease(context, name(node)).unwrap_or_else(|reason| format!("Lease:\tFailed to get lease: {reason}"))),
+        ("conditions", &each(CONDITION, items(node, &["status", "conditions"]))),
+        ("addresses", &each("  {type}:\t{address}", items(node, &["status", "addresses"]))),
+        ("count", &pods.len().to_string()),
+        ("pods", &lines(pods.iter().map(pod_row))),
+        ("totals", &totals.join("\n")),
+    ];
+    fill(NODE, node, parts)
 }
 
-/// Models `describeNodeLease`.
-fn lease(context: &Context<'_>, node: &str, w: &mut Writer) {
+fn lease(context: &Context<'_>, node: &str) -> Result<String, String> {
     if !has_leases(context) {
-        let reason = "the server could not find the requested resource";
-        return w.pair("Lease", format!("Failed to get lease: {reason} (get leases.coordination.k8s.io {node})"));
+        return Err(format!("the server could not find the requested resource (get leases.coordination.k8s.io {node})"));
     }
-    match context.cluster.api_get(Resource::Leases, "kube-node-lease", node) {
-        Ok(lease) => {
-            w.line(0, "Lease:");
-            let holder = text(&lease, &["spec", "holderIdentity"]);
-            w.line(1, format!("HolderIdentity:\t{}", if holder.is_empty() { "<unset>" } else { holder }));
-            for (label, key) in [("AcquireTime", "acquireTime"), ("RenewTime", "renewTime")] {
-                let at = micro_time(text(&lease, &["spec", key]));
-                w.line(1, format!("{label}:\t{}", at.map_or_else(|| "<unset>".into(), |at| rfc1123z(Some(at)))));
-            }
-        }
-        Err(error) => w.pair("Lease", format!("Failed to get lease: {}", error.message)),
-    }
+    let lease = context.cluster.api_get(Resource::Leases, "kube-node-lease", node).map_err(|error| error.message)?;
+    let time = |key| micro_time(text(&lease, &["spec", key])).map_or("<unset>".into(), |at| rfc1123z(Some(at)));
+    Ok(fill(LEASE, &lease, &[("acquired", &time("acquireTime")), ("renewed", &time("renewTime"))]))
 }
 
 /// Parses a time such as `2000-01-01T00:00:00.000000Z` and drops the fraction.
@@ -98,31 +89,9 @@ fn micro_time(text: &str) -> Option<Time> {
 /// The percentage that kubectl prints for a Node without capacity. It is Go's result of a division by zero.
 const PERCENTAGE_OF_ZERO: &str = "-9223372036854775808%";
 
-/// Models `describeNodeResource`.
-fn pods(context: &Context<'_>, node: &str, w: &mut Writer) {
-    let now = context.cluster.now();
-    let on_node = |pod: &Value| {
-        let has_terminated = matches!(text(pod, &["status", "phase"]), "Succeeded" | "Failed");
-        text(pod, &["spec", "nodeName"]) == node && !has_terminated
-    };
-    let pods = context.cluster.api_list(Resource::Pods, None);
-    let pods: Vec<Value> = pods.iter().map(|pod| pod.to_value()).filter(on_node).collect();
-    w.pair("Non-terminated Pods", format!("({} in total)", pods.len()));
-    w.line(1, "Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge");
-    w.line(1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---");
-    for pod in &pods {
-        let usage = |list: &str, resource: &str| format!("{} ({PERCENTAGE_OF_ZERO})", total(std::slice::from_ref(pod), list, resource));
-        let cpu = (usage("requests", "cpu"), usage("limits", "cpu"));
-        let memory = (usage("requests", "memory"), usage("limits", "memory"));
-        let (namespace, name, age) = (namespace(pod), name(pod), age(pod, now));
-        w.line(1, format!("{namespace}\t{name}\t\t{}\t{}\t{}\t{}\t{age}", cpu.0, cpu.1, memory.0, memory.1));
-    }
-    w.line(0, "Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)");
-    w.line(1, "Resource\tRequests\tLimits");
-    w.line(1, "--------\t--------\t------");
-    for resource in ["cpu", "memory", "ephemeral-storage"] {
-        w.line(1, format!("{resource}\t{} (0%)\t{} (0%)", total(&pods, "requests", resource), total(&pods, "limits", resource)));
-    }
+/// Returns the cells for the requests and limits of a resource.
+fn usage(pods: &[Value], resource: &str, percentage: &str) -> String {
+    ["requests", "limits"].map(|list| format!("{} ({percentage})", total(pods, list, resource))).join("\t")
 }
 
 /// Sums up what all containers have for a resource in `list`, which is `requests` or `limits`. Models `getPodsTotalRequestsAndLimits`

@@ -1,107 +1,110 @@
-//! Describes Pods.
+//! Describes Pods and Pod templates.
 
-use super::template::{Containers, containers, resources, tolerations, topology_spread_constraints};
-use super::volumes::describe_volumes;
-use super::workloads::controlled_by;
-use super::writer::{Writer, rfc1123z};
+use super::container::{container, resources};
+use super::layout::{each, fill, join, lines, sorted_by};
+use super::volumes::volume;
+use super::workloads::controller;
 use crate::context::Context;
-use crate::fields::{items, members, number, plain, since, text, time};
+use crate::fields::{NULL, at, items, members, plain, since, text, time};
 use rollscope_api::value::Value;
 
-/// Models `describePod`.
-pub(super) fn pod(context: &Context<'_>, object: &Value, w: &mut Writer) {
-    header(context, object, w);
-    if object.at_path(&["spec", "resources"]).is_some() {
-        w.line(0, "Resources:");
-        resources(w, object.get("spec").unwrap_or(&Value::null()), 1);
-    }
-    for (label, list, statuses) in
-        [("Init Containers", "initContainers", "initContainerStatuses"), ("Containers", "containers", "containerStatuses")]
-    {
-        let list = items(object, &["spec", list]);
-        if label == "Containers" || !list.is_empty() {
-            containers(w, label, &Containers { list, statuses: items(object, &["status", statuses]), pod: Some(object), indent: "" });
-        }
-    }
-    conditions(object, w);
-    describe_volumes(items(object, &["spec", "volumes"]), w, "");
-    w.pair("QoS Class", qos_class(object));
-    w.labels("Node-Selectors", object.at_path(&["spec", "nodeSelector"]));
-    w.multiline("Tolerations", &tolerations(items(object, &["spec", "tolerations"])));
-    topology_spread_constraints(object, w, "");
+const POD: &str = "
+Name:\t{metadata.name}
+Namespace:\t{metadata.namespace}
+[Priority:\t{spec.priority}]
+[Priority Class Name:\t{spec.priorityClassName}]
+[Runtime Class Name:\t{spec.runtimeClassName}]
+[Service Account:\t{spec.serviceAccountName}]
+Node:\t{$node|<none>}
+[Start Time:\t{status.startTime:time_if_set}]
+Labels:\t{metadata.labels:labels|<none>}
+Annotations:\t{metadata.annotations:annotations|<none>}
+Status:\t{$status}
+[Reason:\t{status.reason}]
+[Message:\t{status.message}]
+[SeccompProfile:\t{spec.securityContext.seccompProfile.type}]
+IP:\t{status.podIP}
+IPs:{$ips:below|\t<none>}
+[Controlled By:\t{$controller}]
+[NominatedNodeName:\t{status.nominatedNodeName}]
+[{$resources}]
+[Init Containers:\n{$init_containers}]
+Containers:{$containers:below| <none>}
+[Readiness Gates:\n  Type\tStatus\n{$gates}]
+[Conditions:\n  Type\tStatus\n{$conditions}]
+Volumes:{$volumes:below|\t<none>}
+QoS Class:\t{$qos}
+Node-Selectors:\t{spec.nodeSelector:labels|<none>}
+Tolerations:\t{$tolerations|<none>}
+[Topology Spread Constraints:\t{$spread}]";
+
+const TERMINATING: &str = "Terminating (lasts {$age})\nTermination Grace Period:\t{metadata.deletionGracePeriodSeconds|0}s";
+
+const TEMPLATE: &str = "
+Pod Template:
+  Labels:\t{metadata.labels:labels|<none>}
+[  Annotations:\t{metadata.annotations:annotations}]
+[  Service Account:\t{spec.serviceAccountName}]
+[  Init Containers:\n{$init_containers}]
+  Containers:{$containers:below| <none>}
+  Volumes:{$volumes:below|\t<none>}
+[  Topology Spread Constraints:\t{$spread}]
+[  Priority Class Name:\t{spec.priorityClassName}]
+  Node-Selectors:\t{spec.nodeSelector:labels|<none>}
+  Tolerations:\t{$tolerations|<none>}
+";
+
+const SPREAD: &str = "{topologyKey}:{whenUnsatisfiable} when max skew {maxSkew|0} is exceeded[ for selector {labelSelector:selector}]";
+
+pub(super) fn pod(context: &Context<'_>, pod: &Value) -> String {
+    let status = match (text(pod, &["status", "phase"]), time(pod, &["metadata", "deletionTimestamp"])) {
+        (phase @ ("Failed" | "Succeeded"), _) | (phase, None) => phase.to_string(),
+        (_, deleted) => fill(TERMINATING, pod, &[("age", &since(deleted, context.cluster.now()))]),
+    };
+    let conditions = items(pod, &["status", "conditions"]);
+    let gate = |gate: &Value| {
+        let condition = conditions.iter().find(|condition| condition.get("type") == gate.get("conditionType"));
+        fill("  {$type} \t{status|<none>} ", condition.unwrap_or(&NULL), &[("type", text(gate, &["conditionType"]))])
+    };
+    let amounts = resources(at(pod, &["spec"]), "  ");
+    let own_resources = pod.at_path(&["spec", "resources"]).map(|_| fill("Resources:\n[{$amounts}]", pod, &[("amounts", &amounts)]));
+    let parts: &[(&str, &str)] = &[
+        ("node", &fill("[{spec.nodeName}/]{status.hostIP}", pod, &[])),
+        ("status", &status),
+        ("ips", &each("  IP:\t{ip}", items(pod, &["status", "podIPs"]))),
+        ("controller", &controller(pod)),
+        ("resources", &own_resources.unwrap_or_default()),
+        ("gates", &lines(items(pod, &["spec", "readinessGates"]).iter().map(gate))),
+        ("conditions", &each("  {type} \t{status} ", conditions)),
+        ("qos", &qos_class(pod)),
+    ];
+    with_spec(pod, Some(parts))
 }
 
-fn header(context: &Context<'_>, object: &Value, w: &mut Writer) {
-    let field = |path: &[&str]| text(object, path);
-    w.pair("Name", field(&["metadata", "name"]));
-    w.pair("Namespace", field(&["metadata", "namespace"]));
-    if let Some(priority) = object.at_path(&["spec", "priority"]) {
-        w.pair("Priority", plain(priority));
-    }
-    for (label, key) in [
-        ("Priority Class Name", "priorityClassName"),
-        ("Runtime Class Name", "runtimeClassName"),
-        ("Service Account", "serviceAccountName"),
-    ] {
-        if !field(&["spec", key]).is_empty() {
-            w.pair(label, field(&["spec", key]));
-        }
-    }
-    match field(&["spec", "nodeName"]) {
-        "" => w.pair("Node", "<none>"),
-        node => w.pair("Node", format!("{node}/{}", field(&["status", "hostIP"]))),
-    }
-    if let Some(start) = time(object, &["status", "startTime"]) {
-        w.pair("Start Time", rfc1123z(Some(start)));
-    }
-    w.labels("Labels", object.at_path(&["metadata", "labels"]));
-    w.annotations("Annotations", object.at_path(&["metadata", "annotations"]));
-    let phase = field(&["status", "phase"]);
-    match time(object, &["metadata", "deletionTimestamp"]) {
-        Some(deleted) if phase != "Failed" && phase != "Succeeded" => {
-            w.pair("Status", format!("Terminating (lasts {})", since(Some(deleted), context.cluster.now())));
-            w.pair("Termination Grace Period", format!("{}s", number(object, &["metadata", "deletionGracePeriodSeconds"])));
-        }
-        _ => w.pair("Status", phase),
-    }
-    for (label, key) in [("Reason", "reason"), ("Message", "message")] {
-        if !field(&["status", key]).is_empty() {
-            w.pair(label, field(&["status", key]));
-        }
-    }
-    let profile = field(&["spec", "securityContext", "seccompProfile", "type"]);
-    if !profile.is_empty() {
-        w.pair("SeccompProfile", profile);
-    }
-    w.pair("IP", field(&["status", "podIP"]));
-    let ips = items(object, &["status", "podIPs"]);
-    if ips.is_empty() {
-        w.pair("IPs", "<none>");
-    } else {
-        w.line(0, "IPs:");
-        ips.iter().for_each(|ip| w.line(1, format!("IP:\t{}", text(ip, &["ip"]))));
-    }
-    controlled_by(object, w);
-    if !field(&["status", "nominatedNodeName"]).is_empty() {
-        w.pair("NominatedNodeName", field(&["status", "nominatedNodeName"]));
-    }
+/// Describes a Pod template without aligning its columns. The text ends with a line break.
+pub(crate) fn describe_pod_template(template: &Value) -> String {
+    with_spec(template, None)
 }
 
-fn conditions(object: &Value, w: &mut Writer) {
-    let conditions = items(object, &["status", "conditions"]);
-    let gates = items(object, &["spec", "readinessGates"]);
-    if !gates.is_empty() {
-        w.line(0, "Readiness Gates:\n  Type\tStatus");
-    }
-    for gate in gates {
-        let kind = text(gate, &["conditionType"]);
-        let status = conditions.iter().find(|c| text(c, &["type"]) == kind).map_or("<none>", |c| text(c, &["status"]));
-        w.line(1, format!("{kind} \t{status} "));
-    }
-    if !conditions.is_empty() {
-        w.line(0, "Conditions:\n  Type\tStatus");
-    }
-    conditions.iter().for_each(|c| w.line(1, format!("{} \t{} ", text(c, &["type"]), text(c, &["status"]))));
+/// Adds the parts that Pods and templates have in common. `pod_parts` is `None` for a template.
+fn with_spec(object: &Value, pod_parts: Option<&[(&str, &str)]>) -> String {
+    let (layout, indent, next_constraint) = if pod_parts.is_some() { (POD, "  ", "\n\t") } else { (TEMPLATE, "   ", "\n  \t") };
+    let list = |key| items(object, &["spec", key]);
+    let containers = |key| lines(list(key).iter().map(|item| container(item, pod_parts.and(Some(object)), indent)));
+    let constraints = sorted_by(list("topologySpreadConstraints"), "{topologyKey}").map(|constraint| fill(SPREAD, constraint, &[]));
+    let parts: &[(&str, &str)] = &[
+        ("init_containers", &containers("initContainers")),
+        ("containers", &containers("containers")),
+        ("volumes", &lines(list("volumes").iter().map(|item| volume(item, indent)))),
+        ("tolerations", &join(sorted_by(list("tolerations"), "{key}").map(toleration), "\n\t")),
+        ("spread", &join(constraints, next_constraint)),
+    ];
+    fill(layout, object, &[parts, pod_parts.unwrap_or_default()].concat())
+}
+
+fn toleration(toleration: &Value) -> String {
+    let operator = if text(toleration, &["operator"]) == "Exists" { " op=Exists" } else { "" };
+    fill("{key}[={value}][:{effect}]{$operator}[ for {tolerationSeconds}s]", toleration, &[("operator", operator)]).trim_start().into()
 }
 
 /// Returns the QoS class of the status, or computes it from requests and limits. Models `qos.GetPodQOS`.

@@ -1,164 +1,121 @@
 //! Describes Services, ConfigMaps, ResourceQuotas, Namespaces, HorizontalPodAutoscalers, and all other resources in a generic form.
 
-use super::writer::{Writer, rfc1123z};
+use super::layout::{fill, lines};
 use crate::context::Context;
-use crate::fields::{format_labels, items, members, name, namespace as namespace_of, number, plain, text, time};
+use crate::fields::{at, format_labels, items, members, name, number, plain, text};
 use rollscope_api::value::{Data, Value};
 use rollscope_cluster::object::Resource;
 
-fn header(object: &Value, w: &mut Writer) {
-    w.pair("Name", name(object));
-    if !namespace_of(object).is_empty() {
-        w.pair("Namespace", namespace_of(object));
-    }
-    w.labels("Labels", object.at_path(&["metadata", "labels"]));
-    w.annotations("Annotations", object.at_path(&["metadata", "annotations"]));
+const HEADER: &str = "
+Name:\t{metadata.name}
+[Namespace:\t{metadata.namespace}]
+Labels:\t{metadata.labels:labels|<none>}
+Annotations:\t{metadata.annotations:annotations|<none>}
+";
+
+const SERVICE: &str = "
+Selector:\t{$selector}
+Type:\t{spec.type}
+[IP Family Policy:\t{spec.ipFamilyPolicy}]
+IP Families:\t{spec.ipFamilies|<none>}
+IP:\t{spec.clusterIP}
+IPs:\t{spec.clusterIPs|<none>}
+[External Name:\t{spec.externalName}]
+[{$ports}]
+Session Affinity:\t{spec.sessionAffinity}
+[External Traffic Policy:\t{spec.externalTrafficPolicy}]
+[Internal Traffic Policy:\t{spec.internalTrafficPolicy}]";
+
+/// There are never any endpoints.
+const PORT: &str = "
+Port:\t{name|<unset>}\t{port|0}/{protocol}
+TargetPort:\t{targetPort|0}/{protocol}
+[NodePort:\t{name|<unset>}\t{$node_port}]
+Endpoints:\t<none>";
+
+const QUOTA: &str = "Name:\t{metadata.name}\nNamespace:\t{metadata.namespace}\nResource\tUsed\tHard\n--------\t----\t----\n[{$rows}]";
+const QUOTA_OF_NAMESPACE: &str = "  Name:\t{metadata.name}\n  Resource\tUsed\tHard\n  --------\t---\t---\n[{$rows}]";
+
+const AUTOSCALER: &str = "
+CreationTimestamp:\t{metadata.creationTimestamp:time}
+Reference:\t{spec.scaleTargetRef.kind}/{spec.scaleTargetRef.name}
+Metrics:\t( current / target )
+[{$metrics}]
+Min replicas:\t{spec.minReplicas|<unset>}
+Max replicas:\t{spec.maxReplicas|0}
+{spec.scaleTargetRef.kind} pods:\t{status.currentReplicas|0} current / {status.desiredReplicas|0} desired";
+
+fn with_header(layout: &str, object: &Value, parts: &[(&str, &str)]) -> String {
+    fill(HEADER, object, &[]) + &fill(layout, object, parts)
 }
 
-fn or<'a>(text: &'a str, default: &'a str) -> &'a str {
-    if text.is_empty() { default } else { text }
+pub(super) fn service(object: &Value) -> String {
+    let ports = items(object, &["spec", "ports"]).iter().map(|port| {
+        let node_port = if number(port, &["nodePort"]) == 0 { "" } else { "{nodePort}/{protocol}" };
+        fill(PORT, port, &[("node_port", &fill(node_port, port, &[]))])
+    });
+    with_header(SERVICE, object, &[("selector", &format_labels(object.at_path(&["spec", "selector"]))), ("ports", &lines(ports))])
 }
 
-fn join(list: &[Value]) -> String {
-    list.iter().filter_map(Value::as_str).collect::<Vec<_>>().join(",")
+pub(super) fn config_map(object: &Value) -> String {
+    let texts = lines(members(object, &["data"]).iter().map(|(key, value)| format!("{key}:\n----\n{}\n", plain(value))));
+    // Four characters of base64 encode three bytes.
+    let size = |(key, value)| format!("{key}: {} bytes", text(value, &[]).trim_end_matches('=').len() * 3 / 4);
+    let sizes = lines(members(object, &["binaryData"]).into_iter().map(size));
+    with_header("\n\nData\n====\n[{$texts}]\n\nBinaryData\n====\n[{$sizes}]\n", object, &[("texts", &texts), ("sizes", &sizes)])
 }
 
-/// Models `describeService`. There are never any endpoints.
-pub(super) fn service(object: &Value, w: &mut Writer) {
-    header(object, w);
-    let spec = |key: &str| text(object, &["spec", key]);
-    w.pair("Selector", format_labels(object.at_path(&["spec", "selector"])));
-    w.pair("Type", spec("type"));
-    if !spec("ipFamilyPolicy").is_empty() {
-        w.pair("IP Family Policy", spec("ipFamilyPolicy"));
-    }
-    w.pair("IP Families", or(&join(items(object, &["spec", "ipFamilies"])), "<none>"));
-    w.pair("IP", spec("clusterIP"));
-    w.pair("IPs", or(&join(items(object, &["spec", "clusterIPs"])), "<none>"));
-    if !spec("externalName").is_empty() {
-        w.pair("External Name", spec("externalName"));
-    }
-    for port in items(object, &["spec", "ports"]) {
-        let (name, protocol) = (or(text(port, &["name"]), "<unset>"), text(port, &["protocol"]));
-        w.pair("Port", format!("{name}\t{}/{protocol}", number(port, &["port"])));
-        w.pair("TargetPort", format!("{}/{protocol}", port.get("targetPort").map_or_else(|| "0".into(), plain)));
-        if number(port, &["nodePort"]) != 0 {
-            w.pair("NodePort", format!("{name}\t{}/{protocol}", number(port, &["nodePort"])));
-        }
-        w.pair("Endpoints", "<none>");
-    }
-    w.pair("Session Affinity", spec("sessionAffinity"));
-    for (label, key) in [("External Traffic Policy", "externalTrafficPolicy"), ("Internal Traffic Policy", "internalTrafficPolicy")] {
-        if !spec(key).is_empty() {
-            w.pair(label, spec(key));
-        }
-    }
+pub(super) fn resource_quota(object: &Value) -> String {
+    quota(QUOTA, object, "")
 }
 
-/// Models `ConfigMapDescriber.Describe`.
-pub(super) fn config_map(object: &Value, w: &mut Writer) {
-    header(object, w);
-    w.line(0, "\nData\n====");
-    for (key, value) in members(object, &["data"]) {
-        w.line(0, format!("{key}:\n----\n{}\n", plain(value)));
-    }
-    w.line(0, "\nBinaryData\n====");
-    for (key, value) in members(object, &["binaryData"]) {
-        // Four characters of base64 encode three bytes.
-        let length = value.as_str().unwrap_or_default().trim_end_matches('=').len();
-        w.line(0, format!("{key}: {} bytes", length * 3 / 4));
-    }
-    w.line(0, "");
+fn quota(layout: &str, object: &Value, indent: &str) -> String {
+    let used = |resource| object.at_path(&["status", "used", resource]).map_or_else(|| "0".into(), plain);
+    let row = |(resource, hard)| format!("{indent}{resource}\t{}\t{}", used(resource), plain(hard));
+    fill(layout, object, &[("rows", &lines(members(object, &["status", "hard"]).into_iter().map(row)))])
 }
 
-/// Models `describeQuota`.
-pub(super) fn resource_quota(object: &Value, w: &mut Writer) {
-    w.pair("Name", name(object));
-    w.pair("Namespace", namespace_of(object));
-    w.line(0, "Resource\tUsed\tHard\n--------\t----\t----");
-    quota_rows(object, 0, w);
-}
-
-fn quota_rows(object: &Value, level: usize, w: &mut Writer) {
-    for (resource, hard) in members(object, &["status", "hard"]) {
-        let used = object.at_path(&["status", "used", resource]).map_or_else(|| "0".into(), plain);
-        w.line(level, format!("{resource}\t{used}\t{}", plain(hard)));
-    }
-}
-
-/// Models `describeNamespace`.
-pub(super) fn namespace(context: &Context<'_>, object: &Value, w: &mut Writer) {
-    header(object, w);
-    w.pair("Status", text(object, &["status", "phase"]));
+pub(super) fn namespace(context: &Context<'_>, object: &Value) -> String {
     let quotas = context.cluster.api_list(Resource::ResourceQuotas, Some(name(object)));
-    if quotas.is_empty() {
-        return w.line(0, "\nNo resource quota.");
-    }
-    w.line(0, "\nResource Quotas");
-    for quota in quotas.iter().map(|quota| quota.to_value()) {
-        w.line(1, format!("Name:\t{}", name(&quota)));
-        w.line(1, "Resource\tUsed\tHard");
-        w.line(1, "--------\t---\t---");
-        quota_rows(&quota, 1, w);
-    }
+    let quotas = lines(quotas.iter().map(|item| quota(QUOTA_OF_NAMESPACE, &item.to_value(), "  ")));
+    let title = if quotas.is_empty() { "No resource quota." } else { "Resource Quotas" };
+    with_header("Status:\t{status.phase}\n\n{$title}\n[{$quotas}]", object, &[("title", title), ("quotas", &quotas)])
 }
 
-/// Models `describeHorizontalPodAutoscalerV2` for resource metrics. There are no measurements, so current values are unknown.
-pub(super) fn horizontal_pod_autoscaler(object: &Value, w: &mut Writer) {
-    header(object, w);
-    w.pair("CreationTimestamp", rfc1123z(time(object, &["metadata", "creationTimestamp"])));
-    let target = |key: &str| text(object, &["spec", "scaleTargetRef", key]);
-    w.pair("Reference", format!("{}/{}", target("kind"), target("name")));
-    w.pair("Metrics", "( current / target )");
-    for metric in items(object, &["spec", "metrics"]) {
-        let field = |path: &[&str]| metric.at_path(path).map(plain);
-        let resource = text(metric, &["resource", "name"]);
-        match (text(metric, &["type"]), field(&["resource", "target", "averageValue"])) {
-            ("Resource", Some(value)) => w.line(1, format!("resource {resource} on pods:\t<unknown> / {value}")),
-            ("Resource", None) => {
-                let percent = field(&["resource", "target", "averageUtilization"]).map_or_else(|| "<auto>".into(), |p| format!("{p}%"));
-                w.line(1, format!("resource {resource} on pods  (as a percentage of request):\t<unknown> / {percent}"));
-            }
-            (kind, _) => w.line(1, format!("<unknown metric type {}>", rollscope_api::go_text::quote(kind))),
-        }
-    }
-    let min = object.at_path(&["spec", "minReplicas"]).map_or_else(|| "<unset>".into(), plain);
-    w.pair("Min replicas", min);
-    w.pair("Max replicas", number(object, &["spec", "maxReplicas"]).to_string());
-    let (current, desired) = (number(object, &["status", "currentReplicas"]), number(object, &["status", "desiredReplicas"]));
-    w.line(0, format!("{} pods:\t{current} current / {desired} desired", target("kind")));
+/// Knows only resource metrics. There are no measurements, so current values are unknown.
+pub(super) fn horizontal_pod_autoscaler(object: &Value) -> String {
+    let metrics = items(object, &["spec", "metrics"]).iter().map(|metric| {
+        let target = at(metric, &["resource", "target"]);
+        let layout = match (text(metric, &["type"]), target.get("averageValue")) {
+            ("Resource", Some(_)) => "  resource {resource.name} on pods:\t<unknown> / {resource.target.averageValue}",
+            ("Resource", None) => "  resource {resource.name} on pods  (as a percentage of request):\t<unknown> / {$percent|<auto>}",
+            _ => "  <unknown metric type {type:quoted|\"\"}>",
+        };
+        fill(layout, metric, &[("percent", &fill("[{averageUtilization}%]", target, &[]))])
+    });
+    with_header(AUTOSCALER, object, &[("metrics", &lines(metrics))])
 }
 
-/// Models `GenericDescriber` and `printUnstructuredContent`.
-pub(super) fn generic(object: &Value, w: &mut Writer) {
-    header(object, w);
-    for (key, value) in members(object, &[]) {
-        let label = if key == "apiVersion" { "API Version".to_string() } else { smart_label(key) };
-        content(&label, value, 0, key == "metadata", w);
-    }
-}
-
-fn content(label: &str, value: &Value, level: usize, is_metadata: bool, w: &mut Writer) {
+/// Describes an object as an outline of its fields.
+pub(super) fn generic(object: &Value) -> String {
     /// Metadata that the header already contains, and metadata that is never shown.
     const SKIPPED: [&str; 6] = ["name", "namespace", "labels", "annotations", "managedFields", "selfLink"];
-    match &value.data {
-        Data::Map(members) => {
-            w.line(level, format!("{label}:"));
-            for (key, member) in members.iter().filter(|(key, _)| !(is_metadata && SKIPPED.contains(&key.as_str()))) {
-                content(&smart_label(key), member, level + 1, false, w);
-            }
-        }
-        Data::List(list) => {
-            w.line(level, format!("{label}:"));
-            for item in list {
-                match item.as_map() {
-                    Some(members) => members.iter().for_each(|(key, member)| content(&smart_label(key), member, level + 1, false, w)),
-                    None => w.line(level + 1, plain(item)),
-                }
-            }
-        }
-        _ => w.line(level, format!("{label}:\t{}", plain(value))),
+    let mut shown = object.clone();
+    if let Some(metadata) = shown.entry("metadata").as_map_mut() {
+        metadata.retain(|key, _| !SKIPPED.contains(&key.as_str()));
     }
+    fill(HEADER, object, &[]) + &outline(&shown).join("\n")
+}
+
+fn outline(value: &Value) -> Vec<String> {
+    let field = |(key, inner): (&str, &Value)| match inner.data {
+        Data::Map(_) | Data::List(_) => {
+            std::iter::once(format!("{}:", smart_label(key))).chain(outline(inner).iter().map(|line| format!("  {line}"))).collect()
+        }
+        _ => vec![format!("{}:\t{}", smart_label(key), plain(inner))],
+    };
+    let element = |item: &Value| if item.as_map().is_some() { outline(item) } else { vec![plain(item)] };
+    members(value, &[]).into_iter().flat_map(field).chain(value.items().iter().flat_map(element)).collect()
 }
 
 /// Turns `firstTimestamp` into `First Timestamp` and `uid` into `UID`. Models `smartLabelFor`.

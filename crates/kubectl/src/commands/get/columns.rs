@@ -27,7 +27,7 @@ impl CustomColumns {
             let (header, path) = part
                 .split_once(':')
                 .ok_or_else(|| CommandError::new(format!("unexpected custom-columns spec: {part}, expected <header>:<json-path-expr>")))?;
-            columns.push((header.to_string(), JsonPath::parse_relaxed(path, true)?));
+            columns.push((header.to_string(), JsonPath::parse_relaxed(path)?));
         }
         Ok(CustomColumns { columns, no_headers, writer: TabWriter::for_tables() })
     }

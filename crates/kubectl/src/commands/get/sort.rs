@@ -14,7 +14,7 @@ pub(super) fn sort_by_field(objects: &mut [Value], field: &str) -> Result<(), Co
     if objects.is_empty() {
         return Ok(());
     }
-    let path = JsonPath::parse_relaxed(field, true)?;
+    let path = JsonPath::parse_relaxed(field)?;
     let mut keyed: Vec<(Option<Value>, Value)> = Vec::new();
     for object in objects.iter() {
         let found = path.find(object).map_err(CommandError::new)?;

@@ -10,7 +10,7 @@ use crate::flags::Call;
 use crate::outcome::Outcome;
 use crate::output::{Printer, print_object};
 use crate::record::CHANGE_CAUSE;
-use crate::replica_sets::{old_and_new, revision as revision_of};
+use crate::replica_sets::revisions;
 use crate::tabwriter::TabWriter;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
@@ -36,9 +36,7 @@ fn show(context: &mut Context<'_>, call: &Call, info: &Info, revision: i64) -> R
         let kind = info.resource.info().group_kind();
         return Err(CommandError::new(format!("no history viewer has been implemented for \"{kind}\"")));
     }
-    let (mut all, new) = old_and_new(context, &info.object);
-    all.extend(new);
-    let history: BTreeMap<i64, Value> = all.into_iter().filter_map(|rs| Some((revision_of(&rs)?, rs))).collect();
+    let history: BTreeMap<i64, Value> = revisions(context, &info.object).into_iter().collect();
     let not_found = || {
         let error = CommandError::new("unable to find the specified revision");
         error.hint(format!("kubectl rollout history deployment/{}", info.name))

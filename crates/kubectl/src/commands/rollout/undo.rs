@@ -12,15 +12,15 @@ use crate::find::{self, Info};
 use crate::flags::Call;
 use crate::outcome::Outcome;
 use crate::output::print_result;
-use crate::replica_sets::{REVISION, old_and_new, revision, template_without_hash};
+use crate::replica_sets::{REVISION, revisions, template_without_hash};
 use crate::update;
 use rollscope_api::go_text::quote;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::PatchType;
 use rollscope_cluster::object::Resource;
 
-/// Annotations that are not copied from the ReplicaSet to the Deployment. Models `annotationsToSkip`.
-const ANNOTATIONS_TO_SKIP: [&str; 6] = [
+/// Annotations that a rollback leaves as they are.
+const OWN_ANNOTATIONS: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
     "deployment.kubernetes.io/revision-history",
@@ -56,71 +56,51 @@ fn undo_one(context: &mut Context<'_>, call: &Call, info: &Info, dry_run: DryRun
         let kind = info.resource.info().group_kind();
         return Err(CommandError::new(format!("no rollbacker has been implemented for \"{kind}\"")));
     }
-    let result = rollback(context, info, call.int_or("to-revision", 0), dry_run)?;
-    print_result(context, call, info.resource, &info.object, &result)
-}
-
-/// Returns the message to print. Models `DeploymentRollbacker.Rollback`.
-fn rollback(context: &mut Context<'_>, info: &Info, to_revision: i64, dry_run: DryRun) -> Result<String, CommandError> {
-    if to_revision < 0 {
-        return Err(revision_not_found(info, to_revision));
-    }
     let deployment = find::get(context, info.resource, &info.namespace, &info.name)
         .map_err(|error| error.wrap(&format!("failed to retrieve Deployment {}: ", info.name)))?;
-    let rs = deployment_revision(context, info, &deployment, to_revision)?;
-    if dry_run == DryRun::Client {
-        return Ok(describe_pod_template(&rs.at_path(&["spec", "template"]).cloned().unwrap_or_default()));
-    }
-    if fields::flag(&deployment, &["spec", "paused"]) {
-        let reason = "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again";
-        return Err(CommandError::new(reason).hint(format!("kubectl rollout resume deployment/{}", info.name)));
-    }
-    let template = template_without_hash(&rs);
-    if template == template_without_hash(&deployment) {
-        return Ok(format!("skipped rollback (current template already matches revision {to_revision})"));
-    }
-    let patch = Value::from(vec![replace("/spec/template", template), replace("/metadata/annotations", annotations(&deployment, &rs))]);
-    let patched = update::patch(context, info, PatchType::Json, &patch, dry_run == DryRun::Server);
-    patched.map_err(|error| error.wrap(&format!("failed restoring revision {to_revision}: ")))?;
-    Ok("rolled back".into())
+    let revision = call.int_or("to-revision", 0);
+    let target = choose(revisions(context, &deployment), revision, &info.name)?;
+    let outcome = match (dry_run, fields::flag(&deployment, &["spec", "paused"]), restoring_patch(&deployment, &target)) {
+        (DryRun::Client, ..) => describe_pod_template(fields::at(&target, &["spec", "template"])),
+        (_, false, None) => format!("skipped rollback (current template already matches revision {revision})"),
+        (_, false, Some(patch)) => update::patch(context, info, PatchType::Json, &patch, dry_run == DryRun::Server)
+            .map(|_| "rolled back".to_string())
+            .map_err(|error| error.wrap(&format!("failed restoring revision {revision}: ")))?,
+        (_, true, _) => {
+            let reason = "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again";
+            return Err(CommandError::new(reason).hint(format!("kubectl rollout resume deployment/{}", info.name)));
+        }
+    };
+    print_result(context, call, info.resource, &info.object, &outcome)
+}
+
+/// Returns the ReplicaSet of a revision. Revision 0 stands for the second highest.
+fn choose(mut history: Vec<(i64, Value)>, wanted: i64, name: &str) -> Result<Value, CommandError> {
+    history.sort_by_key(|(revision, _)| std::cmp::Reverse(*revision));
+    let mut history = history.into_iter();
+    let chosen = if wanted == 0 { history.nth(1) } else { history.find(|(revision, _)| *revision == wanted && wanted > 0) };
+    chosen.map(|(_, rs)| rs).ok_or_else(|| match wanted {
+        0 => CommandError::new(format!("no rollout history found for deployment {}", quote(name))),
+        _ => CommandError::new(format!("unable to find specified revision {wanted} in history"))
+            .hint(format!("kubectl rollout history deployment/{name}")),
+    })
+}
+
+/// Returns `None` if the Deployment already has the ReplicaSet's template.
+fn restoring_patch(deployment: &Value, rs: &Value) -> Option<Value> {
+    let template = Some(template_without_hash(rs)).filter(|template| *template != template_without_hash(deployment))?;
+    Some(vec![replace("/spec/template", template), replace("/metadata/annotations", annotations(deployment, rs))].into())
 }
 
 fn replace(path: &str, value: Value) -> Value {
     Value::map([("op", Value::from("replace")), ("path", Value::from(path)), ("value", value)])
 }
 
-/// Returns the ReplicaSet's annotations, but with the Deployment's own values for `ANNOTATIONS_TO_SKIP`.
+/// Returns the ReplicaSet's annotations, but with the Deployment's own values for `OWN_ANNOTATIONS`.
 fn annotations(deployment: &Value, rs: &Value) -> Value {
     let annotations_of = |object: &Value| object.at_path(&["metadata", "annotations"]).map(Value::string_map).unwrap_or_default();
     let mut annotations = annotations_of(rs);
-    annotations.retain(|key, _| !ANNOTATIONS_TO_SKIP.contains(&key.as_str()));
-    annotations.extend(annotations_of(deployment).into_iter().filter(|(key, _)| ANNOTATIONS_TO_SKIP.contains(&key.as_str())));
+    annotations.retain(|key, _| !OWN_ANNOTATIONS.contains(&key.as_str()));
+    annotations.extend(annotations_of(deployment).into_iter().filter(|(key, _)| OWN_ANNOTATIONS.contains(&key.as_str())));
     Value::from(&annotations)
-}
-
-fn revision_not_found(info: &Info, revision: i64) -> CommandError {
-    let error = CommandError::new(format!("unable to find specified revision {revision} in history"));
-    error.hint(format!("kubectl rollout history deployment/{}", info.name))
-}
-
-/// Returns the ReplicaSet of a revision. Revision 0 stands for the one before the latest. Models `deploymentRevision`.
-fn deployment_revision(context: &Context<'_>, info: &Info, deployment: &Value, to_revision: i64) -> Result<Value, CommandError> {
-    let (mut all, new) = old_and_new(context, deployment);
-    all.extend(new);
-    let numbered: Vec<(i64, Value)> = all.into_iter().filter_map(|rs| Some((revision(&rs)?, rs))).collect();
-    if to_revision > 0 {
-        let found = numbered.into_iter().find(|(revision, _)| *revision == to_revision);
-        return found.map(|(_, rs)| rs).ok_or_else(|| revision_not_found(info, to_revision));
-    }
-    type Numbered = Option<(i64, Value)>;
-    let (mut latest, mut previous): (Numbered, Numbered) = (None, None);
-    for (revision, rs) in numbered {
-        let is_later_than = |other: &Numbered| other.as_ref().is_none_or(|(other, _)| *other < revision);
-        if is_later_than(&latest) {
-            previous = latest.replace((revision, rs));
-        } else if is_later_than(&previous) {
-            previous = Some((revision, rs));
-        }
-    }
-    previous.map(|(_, rs)| rs).ok_or_else(|| CommandError::new(format!("no rollout history found for deployment {}", quote(&info.name))))
 }

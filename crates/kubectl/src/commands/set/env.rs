@@ -1,7 +1,8 @@
 //! `kubectl set env`. Models set_env.go and k8s.io/kubectl/pkg/cmd/set/env. Leaves out: `--from`, `--prefix`, `--resolve`.
 
 use super::resources::is_selected;
-use super::{change_pod_specs, objects, resources_and_pairs};
+use super::{change_pod_specs, objects};
+use crate::assignments::{self, Assignments, contradiction, is_assignment};
 use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields::text;
@@ -12,13 +13,16 @@ use crate::update::{containers, pod_spec};
 use rollscope_api::value::{Data, Value};
 
 pub(crate) fn env(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
-    let (resources, pairs) = resources_and_pairs(&call.args, "environment")?;
+    let (resources, pairs) = assignments::split(&call.args, "environment", is_assignment)?;
     if resources.is_empty() && !call.has("filename") {
         return Err(CommandError::new("one or more resources must be specified as <resource> <name> or <resource>/<name>"));
     }
-    let pairs: Vec<String> = call.list("env").iter().cloned().chain(pairs).collect();
-    let (set, remove) = parse_env(&pairs)?;
-    let mut infos = objects(context, call, &resources)?;
+    let given = Assignments::parse(&[call.list("env"), pairs].concat(), flaw)?;
+    if !given.contradictions().is_empty() {
+        return Err(contradiction("the same environment variable", &[]));
+    }
+    let Assignments { set, remove } = given;
+    let mut infos = objects(context, call, resources)?;
     let selector = if call.has("containers") { call.text("containers") } else { "*" };
     if call.bool("list") {
         for info in &mut infos {
@@ -52,34 +56,16 @@ pub(crate) fn env(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     result.map(|()| Outcome::Done)
 }
 
-/// The variables to set, and the names of those to remove.
-type Variables = (Vec<(String, String)>, Vec<String>);
+const NAME_RULE: &str = "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not \
+    start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is \
+    '[-._a-zA-Z][-._a-zA-Z0-9]*')";
 
-/// Models `envutil.ParseEnv`.
-fn parse_env(pairs: &[String]) -> Result<Variables, CommandError> {
-    let (mut set, mut remove) = (Vec::new(), Vec::new());
-    for pair in pairs {
-        if let Some((name, value)) = pair.split_once('=') {
-            let is_valid = |c: char| c.is_ascii_alphanumeric() || "-._".contains(c);
-            if name.is_empty() || name.starts_with(|c: char| c.is_ascii_digit()) || !name.chars().all(is_valid) {
-                return Err(CommandError::new(format!(
-                    "{} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', \
-                     or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for \
-                     validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')",
-                    rollscope_api::go_text::quote(name)
-                )));
-            }
-            set.push((name.to_string(), value.to_string()));
-        } else if let Some(name) = pair.strip_suffix('-') {
-            remove.push(name.to_string());
-        } else {
-            return Err(CommandError::new(format!("unknown environment variable: {pair}")));
-        }
-    }
-    if remove.iter().any(|name| set.iter().any(|(other, _)| other == name)) {
-        return Err(CommandError::new("can not both modify and remove the same environment variable in the same command"));
-    }
-    Ok((set, remove))
+fn flaw(word: &str) -> Option<String> {
+    let Some((name, _)) = word.split_once('=') else {
+        return (!word.ends_with('-')).then(|| format!("unknown environment variable: {word}"));
+    };
+    let is_valid = name.starts_with(|c: char| !c.is_ascii_digit()) && name.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
+    (!is_valid).then(|| format!("{} is not a valid key name: {NAME_RULE}", rollscope_api::go_text::quote(name)))
 }
 
 /// Sets and removes variables. Existing ones keep their position, new ones are added at the end. Models `updateEnv`.

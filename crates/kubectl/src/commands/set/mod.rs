@@ -30,22 +30,6 @@ pub(crate) const ENV_FLAGS: &[Flag] = &[
     flag("overwrite", FlagType::Bool),
 ];
 
-/// Splits arguments into resources and pairs: `KEY=VALUE`, or `KEY-` to remove a key. Models `GetResourcesAndPairs`.
-pub(crate) fn resources_and_pairs(args: &[String], pair_type: &str) -> Result<(Vec<String>, Vec<String>), CommandError> {
-    let is_pair = |arg: &str| (arg.contains('=') && !arg.starts_with('=')) || (arg.ends_with('-') && arg != "-");
-    let (mut resources, mut pairs) = (Vec::new(), Vec::new());
-    for arg in args {
-        if is_pair(arg) {
-            pairs.push(arg.clone());
-        } else if pairs.is_empty() {
-            resources.push(arg.clone());
-        } else {
-            return Err(CommandError::new(format!("all resources must be specified before {pair_type} changes: {arg}")));
-        }
-    }
-    Ok((resources, pairs))
-}
-
 /// Looks up the objects that a subcommand names. Fails if any of them does not exist.
 fn objects(context: &Context<'_>, call: &Call, args: &[String]) -> Result<Vec<Info>, CommandError> {
     if call.bool("local") {
