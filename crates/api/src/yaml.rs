@@ -5,20 +5,19 @@
 //! upstream's.
 //!
 //! Differences: a text over 1 MiB, with more than 30,000 keys and values, or nested deeper than 256 levels is rejected
-//! with a message of our own. A forbidden control character may be reported instead of another error shortly before it.
+//! with a message of our own. Of two mistakes in a document, kubectl may report the other one.
 
 mod json_text;
-mod parser;
-mod properties;
+mod outline;
 mod resolve;
-mod scalars;
-mod scanner;
-mod token;
+mod source;
 mod tree;
 
-use crate::value::{Position, Value};
-use token::{ErrorKind, Mark, YamlError};
+use crate::value::{Data, Position, Value};
+use libyaml_safer::Mark;
+use source::Source;
 
+pub use json_text::json_error;
 pub(crate) use resolve::is_plain_string;
 
 /// Maximum size of a text in bytes.
@@ -27,6 +26,13 @@ pub const MAX_BYTES: usize = 1 << 20;
 /// Maximum number of keys and values in a text. A page of YAML has about a hundred, and the cluster keeps several
 /// copies of each.
 pub const MAX_VALUES: usize = 30_000;
+
+/// Upstream allows 10,000 levels, which would overflow the stack in a browser.
+const MAX_DEPTH: usize = 256;
+
+fn too_deep() -> String {
+    format!("exceeded max depth of {MAX_DEPTH}")
+}
 
 fn too_many_values() -> String {
     format!("the text has more than {MAX_VALUES} keys and values")
@@ -85,29 +91,32 @@ impl SyntaxError {
 
 const CONVERSION_PREFIX: &str = "error converting YAML to JSON: ";
 
-/// Converts go-yaml's marks in a document to positions in the whole text.
-///
-/// Positions count lines as editors do: only `\n` ends one. YAML has more line breaks, such as U+2028, and go-yaml's
-/// messages count those too.
-struct Lines {
-    /// Number of lines in the text before the document.
-    before: usize,
-    /// Index of the first character of each line.
-    starts: Vec<usize>,
+/// An error within a YAML document, with offsets in its `Source`.
+struct Problem {
+    message: String,
+    offset: usize,
+    begins_at: usize,
+    /// True if `Source::correct` removes the problem.
+    is_correctable: bool,
 }
 
-impl Lines {
-    fn of(document: &str, before: usize) -> Lines {
-        let document = scanner::without_mark(document);
-        let after_break = |(index, c): (usize, char)| (c == '\n').then_some(index + 1);
-        Lines { before, starts: std::iter::once(0).chain(document.chars().enumerate().filter_map(after_break)).collect() }
+impl Problem {
+    fn verbatim(message: String, mark: Mark) -> Problem {
+        Problem { message, offset: mark.index as usize, begins_at: mark.index as usize, is_correctable: false }
     }
 
-    fn position(&self, mark: Mark) -> Position {
-        let line = self.starts.partition_point(|start| *start <= mark.index);
-        let column = mark.index - self.starts[line - 1] + 1;
-        Position { line: (self.before + line) as u32, column: column as u32 }
+    fn new(text: &str, mark: Mark) -> Problem {
+        Problem::verbatim(format!("yaml: {text}"), mark)
     }
+
+    fn in_line(line: u64, text: &str, mark: Mark) -> Problem {
+        if line == 0 { Problem::new(text, mark) } else { Problem::new(&format!("line {line}: {text}"), mark) }
+    }
+}
+
+/// Converts a whole number to an integer, because JSON writes it without a fraction.
+fn float_data(number: f64) -> Data {
+    if number.fract() == 0.0 && number.abs() < 9e18 { Data::Int(number as i64) } else { Data::Float(number) }
 }
 
 /// Parses the documents of a text, skipping empty ones. Stops at the first error.
@@ -230,32 +239,15 @@ fn skip_empty(document: Result<Document, SyntaxError>) -> Option<Result<Document
 }
 
 fn parse_document(text: &str, lines_before: usize, values_left: &mut usize) -> Result<Document, SyntaxError> {
-    let lines = Lines::of(text, lines_before);
-    match tree::load(text, &lines, values_left) {
-        Ok((value, duplicates)) => {
-            let position = value.at;
-            Ok(Document { value, duplicates, position })
-        }
-        Err(error) => Err(syntax_error(&error, &lines)),
-    }
-}
-
-/// Formats an error. Models `parser.fail` of go-yaml, including its way of counting lines.
-fn syntax_error(error: &YamlError, lines: &Lines) -> SyntaxError {
-    let position = lines.position(error.problem_mark);
-    let line = match error.kind {
-        ErrorKind::Reader | ErrorKind::Decoder => 0,
-        ErrorKind::Scanner if error.problem_mark.line != 0 => error.problem_mark.line + 1,
-        _ if error.problem_mark.line != 0 => error.problem_mark.line,
-        _ => error.context_mark.line,
-    };
-    let line_prefix = if line == 0 { String::new() } else { format!("line {line}: ") };
-    let prefix = if error.problem.starts_with("json: ") || error.problem.starts_with("unsupported map key") { "" } else { "yaml: " };
-    let has_no_end = ["could not find expected ':'", "did not find expected ','", "found unexpected end of stream"];
-    let has_no_end = has_no_end.iter().any(|problem| error.problem.starts_with(problem));
-    let begins_at = if has_no_end { lines.position(error.context_mark) } else { position };
-    let message = format!("{CONVERSION_PREFIX}{prefix}{line_prefix}{}", error.problem);
-    SyntaxError { message, position, begins_at, lines_before: lines.before as u32 }
+    let mut source = Source::new(text);
+    let nodes = outline::read(&mut source, *values_left);
+    let position = source.positions(lines_before);
+    nodes.and_then(|nodes| tree::build(&nodes, &position, values_left)).map_err(|problem| SyntaxError {
+        message: format!("{CONVERSION_PREFIX}{}", problem.message),
+        position: position(problem.offset),
+        begins_at: position(problem.begins_at),
+        lines_before: lines_before as u32,
+    })
 }
 
 #[cfg(test)]

@@ -34,7 +34,6 @@ mod update;
 
 // Printing objects.
 mod json;
-mod json_check;
 mod jsonpath;
 mod output;
 mod tables;

@@ -19,7 +19,7 @@ const NAME: &str = "licenses.txt";
 struct Package {
     /// The name and the version.
     name: String,
-    /// An SPDX expression.
+    /// An SPDX expression, or the name of the file with the license.
     license: String,
     folder: PathBuf,
 }
@@ -128,7 +128,7 @@ fn package(json: &Value, folder: &Path) -> Result<Package> {
     let text = |field: &str| json[field].as_str().with_context(|| format!("the package in {} has no {field}", folder.display()));
     Ok(Package {
         name: format!("{} {}", text("name")?, text("version")?),
-        license: text("license")?.to_owned(),
+        license: text("license").or_else(|_| text("license_file"))?.to_owned(),
         folder: folder.to_path_buf(),
     })
 }

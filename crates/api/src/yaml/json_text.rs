@@ -3,10 +3,23 @@
 //! Models the decoder of Go's `encoding/json`, including its error messages. Stops at the first error. Numbers keep
 //! their value but not their notation.
 
-use super::scanner::MAX_DEPTH;
-use super::{Duplicate, MAX_VALUES, SyntaxError, too_many_values};
+use super::{Duplicate, MAX_DEPTH, MAX_VALUES, SyntaxError, float_data, too_many_values};
 use crate::value::{Data, Map, Position, Value};
 use std::collections::BTreeMap;
+
+/// Returns the API server's error for a text that is not exactly one JSON value. Exceeding our own limits is no such error.
+pub fn json_error(text: &str) -> Option<String> {
+    let mut reader = Reader::new(text);
+    reader.skip_space();
+    let result = reader.value(0).and_then(|_| {
+        reader.skip_space();
+        reader.peek().map_or(Ok(()), |_| reader.unexpected("after top-level value"))
+    });
+    match result.err()?.message {
+        message if message == UNEXPECTED_END => Some("unexpected end of JSON input".to_string()),
+        message => message.starts_with("invalid character").then_some(message),
+    }
+}
 
 /// A syntax error with Go's message and the byte offset that Go reports.
 pub(super) struct JsonError {
@@ -147,10 +160,10 @@ impl<'a> Reader<'a> {
     }
 
     fn literal(&mut self, word: &str, data: Data) -> Result<Data, JsonError> {
-        for (i, expected) in word.chars().enumerate() {
+        for expected in word.chars() {
             match self.peek() {
                 Some(c) if c == expected => self.advance(c),
-                _ => return self.unexpected(&format!("in literal {word} (expecting {})", quoted_char(word, i))),
+                _ => return self.unexpected(&format!("in literal {word} (expecting '{expected}')")),
             }
         }
         Ok(data)
@@ -326,13 +339,36 @@ impl<'a> Reader<'a> {
         if let Ok(number) = text.parse::<i64>() {
             return Ok(Data::Int(number));
         }
-        let number: f64 = text.parse().unwrap_or(0.0);
-        let whole = number.fract() == 0.0 && number.abs() < 9e18;
-        Ok(if whole { Data::Int(number as i64) } else { Data::Float(number) })
+        Ok(float_data(text.parse().unwrap_or(0.0)))
     }
 }
 
-/// Returns a character of a word in single quotes.
-fn quoted_char(word: &str, index: usize) -> String {
-    format!("'{}'", &word[index..=index])
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn errors_have_the_text_of_go() {
+        for good in ["{}", " [1, -0.5e3, \"a\\u00e9\", null, true, {\"a\":[]}] ", "0"] {
+            assert_eq!(json_error(good), None, "{good}");
+        }
+        let cases = [
+            ("{", "unexpected end of JSON input"),
+            ("{\"a\":1", "unexpected end of JSON input"),
+            ("{a:1}", "invalid character 'a' looking for beginning of object key string"),
+            ("{\"a\" 1}", "invalid character '1' after object key"),
+            ("{\"a\":b}", "invalid character 'b' looking for beginning of value"),
+            ("{\"a\":1 \"b\":2}", "invalid character '\"' after object key:value pair"),
+            ("{\"a\":1,}", "invalid character '}' looking for beginning of object key string"),
+            ("[1 2]", "invalid character '2' after array element"),
+            ("{} x", "invalid character 'x' after top-level value"),
+            ("{'a':1}", "invalid character '\\'' looking for beginning of object key string"),
+            ("{\"a\":tru}", "invalid character '}' in literal true (expecting 'e')"),
+            ("{\"a\":01}", "invalid character '1' after object key:value pair"),
+            ("{\"a\":1.}", "invalid character '}' after decimal point in numeric literal"),
+        ];
+        for (text, message) in cases {
+            assert_eq!(json_error(text).as_deref(), Some(message), "{text}");
+        }
+    }
 }

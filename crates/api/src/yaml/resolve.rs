@@ -3,6 +3,9 @@
 //! Models resolve.go of go.yaml.in/yaml/v2. Leaves out a type for timestamps, because kubectl keeps their text. They
 //! are only recognized to check their tags.
 
+use crate::value::Data;
+use base64::engine::{Engine, GeneralPurpose, general_purpose::PAD};
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Scalar {
     Null,
@@ -14,14 +17,20 @@ pub(super) enum Scalar {
     String(String),
 }
 
-const LONG_TAG_PREFIX: &str = "tag:yaml.org,2002:";
-
-fn short_tag(tag: &str) -> String {
-    match tag.strip_prefix(LONG_TAG_PREFIX) {
-        Some(rest) => format!("!!{rest}"),
-        None => tag.to_string(),
+impl From<Scalar> for Data {
+    fn from(scalar: Scalar) -> Data {
+        match scalar {
+            Scalar::Null => Data::Null,
+            Scalar::Bool(flag) => Data::Bool(flag),
+            Scalar::Int(number) => Data::Int(number),
+            Scalar::Uint(number) => Data::Float(number as f64),
+            Scalar::Float(number) => Data::Float(number),
+            Scalar::String(text) => Data::String(text),
+        }
     }
 }
+
+const LONG_TAG_PREFIX: &str = "tag:yaml.org,2002:";
 
 /// Returns whether a key is the merge key `<<`. Models `isMerge`.
 pub(super) fn is_merge(tag: &str, value: &str, implicit: bool) -> bool {
@@ -32,7 +41,7 @@ pub(super) fn is_merge(tag: &str, value: &str, implicit: bool) -> bool {
 /// `decoder.scalar`.
 pub(super) fn resolve(tag: &str, value: &str, implicit: bool) -> Result<Scalar, String> {
     if tag.is_empty() {
-        return Ok(if implicit { resolve_plain(value, true) } else { Scalar::String(value.to_string()) });
+        return Ok(if implicit { resolve_plain(value) } else { Scalar::String(value.to_string()) });
     }
     let text = || Ok(Scalar::String(value.to_string()));
     let Some(expected) = tag.strip_prefix(LONG_TAG_PREFIX) else { return text() };
@@ -41,14 +50,14 @@ pub(super) fn resolve(tag: &str, value: &str, implicit: bool) -> Result<Scalar, 
         "bool" | "int" | "float" | "null" | "timestamp" => {}
         _ => return text(),
     }
-    let resolved = resolve_plain(value, expected == "timestamp");
+    let resolved = resolve_plain(value);
     match (&resolved, expected) {
         (Scalar::Bool(_), "bool") | (Scalar::Int(_) | Scalar::Uint(_), "int") | (Scalar::Float(_), "float") | (Scalar::Null, "null") => {
             Ok(resolved)
         }
         (Scalar::Int(number), "float") => Ok(Scalar::Float(*number as f64)),
         (Scalar::String(text), "timestamp") if is_timestamp(text) => Ok(resolved),
-        _ => Err(format!("cannot decode {} `{value}` as a {}", resolved_tag(&resolved), short_tag(tag))),
+        _ => Err(format!("cannot decode {} `{value}` as a !!{expected}", resolved_tag(&resolved))),
     }
 }
 
@@ -64,7 +73,7 @@ fn resolved_tag(scalar: &Scalar) -> &'static str {
     }
 }
 
-fn resolve_plain(text: &str, timestamps: bool) -> Scalar {
+fn resolve_plain(text: &str) -> Scalar {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => return Scalar::Null,
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => return Scalar::Bool(true),
@@ -76,74 +85,35 @@ fn resolve_plain(text: &str, timestamps: bool) -> Scalar {
     }
     let number = match text.as_bytes()[0] {
         b'.' => parse_float(text).map(Scalar::Float),
-        b'0'..=b'9' | b'+' | b'-' if !(timestamps && is_timestamp(text)) => parse_number(&text.replace('_', "")),
+        b'0'..=b'9' | b'+' | b'-' => parse_number(&text.replace('_', "")),
         _ => None,
     };
     number.unwrap_or_else(|| Scalar::String(text.to_string()))
 }
 
-fn parse_number(plain: &str) -> Option<Scalar> {
-    if let Some(number) = parse_int(plain) {
-        return Some(number);
-    }
-    parse_float(plain).map(Scalar::Float)
+fn parse_number(text: &str) -> Option<Scalar> {
+    parse_int(text).or_else(|| parse_float(text).map(Scalar::Float))
 }
 
-/// Models `strconv.ParseInt` followed by `ParseUint`, both with base 0.
+/// Parses an integer in any base. From 2^63 on, it must not have a sign.
 fn parse_int(text: &str) -> Option<Scalar> {
-    let (sign, digits) = match text.as_bytes().first()? {
-        b'-' => (Some(true), &text[1..]),
-        b'+' => (Some(false), &text[1..]),
-        _ => (None, text),
-    };
-    let lower = digits.get(..2).map(str::to_ascii_lowercase);
-    let (radix, digits) = match lower.as_deref() {
-        Some("0x") => (16, &digits[2..]),
-        Some("0b") => (2, &digits[2..]),
-        Some("0o") => (8, &digits[2..]),
-        Some(two) if two.starts_with('0') => (8, &digits[1..]),
-        _ => (10, digits),
-    };
-    if digits.is_empty() || !digits.chars().all(|c| c.is_digit(radix)) {
-        return None;
-    }
-    let magnitude = u64::from_str_radix(digits, radix).ok()?;
-    match (sign, i64::try_from(magnitude)) {
-        (Some(true), _) if magnitude <= 1 << 63 => Some(Scalar::Int((magnitude as i64).wrapping_neg())),
-        (Some(true), _) => None,
-        (_, Ok(number)) => Some(Scalar::Int(number)),
-        // ParseUint does not accept a sign.
-        (None, Err(_)) => Some(Scalar::Uint(magnitude)),
-        (Some(false), Err(_)) => None,
-    }
+    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text).to_ascii_lowercase();
+    let bases = [("0x", 16), ("0b", 2), ("0o", 8), ("0", 8), ("", 10)];
+    let (digits, radix) =
+        bases.into_iter().find_map(|(prefix, radix)| Some((unsigned.strip_prefix(prefix).filter(|rest| !rest.is_empty())?, radix)))?;
+    let magnitude = u64::from_str_radix(digits, radix).ok().filter(|_| !digits.starts_with('+'))?;
+    let signed = if text.starts_with('-') { 0_i64.checked_sub_unsigned(magnitude) } else { magnitude.try_into().ok() };
+    signed.map(Scalar::Int).or((unsigned.len() == text.len()).then_some(Scalar::Uint(magnitude)))
 }
 
-/// Parses a decimal number in the syntax of `yamlStyleFloat`. Returns `None` if it overflows a float64.
+/// Parses a finite decimal number, for which YAML and Rust have the same syntax.
 fn parse_float(text: &str) -> Option<f64> {
-    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
-    let (mantissa, exponent) = match unsigned.find(['e', 'E']) {
-        Some(at) => (&unsigned[..at], Some(&unsigned[at + 1..])),
-        None => (unsigned, None),
-    };
-    let digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
-    let mantissa_is_valid = match mantissa.split_once('.') {
-        Some(("", fraction)) => !fraction.is_empty() && digits(fraction),
-        Some((whole, fraction)) => digits(whole) && digits(fraction),
-        None => !mantissa.is_empty() && digits(mantissa),
-    };
-    let exponent_is_valid = exponent.is_none_or(|exponent| {
-        let unsigned = exponent.strip_prefix(['-', '+']).unwrap_or(exponent);
-        !unsigned.is_empty() && digits(unsigned)
-    });
-    if !mantissa_is_valid || !exponent_is_valid {
-        return None;
-    }
     text.parse::<f64>().ok().filter(|number| number.is_finite())
 }
 
 /// Returns whether a text stays a string when printed without quotes. Models the check in `encoder.stringv`.
 pub(crate) fn is_plain_string(text: &str) -> bool {
-    matches!(resolve_plain(text, false), Scalar::String(_)) && !is_timestamp(text) && !is_base_60(text)
+    matches!(resolve_plain(text), Scalar::String(_)) && !is_timestamp(text) && !is_base_60(text)
 }
 
 /// Recognizes numbers such as `1:30`, which other YAML 1.1 parsers read as base 60. Models `isBase60Float`.
@@ -217,32 +187,8 @@ fn is_zone(text: &str) -> bool {
 }
 
 fn decode_base64(text: &str) -> Option<String> {
-    let symbols: Vec<u8> = text.bytes().filter(|b| !matches!(b, b'\r' | b'\n')).collect();
-    if !symbols.len().is_multiple_of(4) {
-        return None;
-    }
-    let padding = symbols.iter().rev().take_while(|&&b| b == b'=').count();
-    if padding > 2 {
-        return None;
-    }
-    let mut bytes = Vec::new();
-    let (mut bits, mut bit_count) = (0u32, 0);
-    for &symbol in &symbols[..symbols.len() - padding] {
-        let value = match symbol {
-            b'A'..=b'Z' => symbol - b'A',
-            b'a'..=b'z' => symbol - b'a' + 26,
-            b'0'..=b'9' => symbol - b'0' + 52,
-            b'+' => 62,
-            b'/' => 63,
-            _ => return None,
-        };
-        bits = bits << 6 | u32::from(value);
-        bit_count += 6;
-        if bit_count >= 8 {
-            bit_count -= 8;
-            bytes.push((bits >> bit_count) as u8);
-        }
-    }
+    const BASE64: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true));
+    let bytes = BASE64.decode(text.replace(['\r', '\n'], "")).ok()?;
     // JSON encoding replaces each invalid byte with U+FFFD.
     let mut text = String::new();
     for chunk in bytes.utf8_chunks() {

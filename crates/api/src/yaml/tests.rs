@@ -90,3 +90,44 @@ fn a_control_character_has_a_position() {
         assert_eq!(error.position, Position { line, column }, "{}", error.message);
     }
 }
+
+#[test]
+fn kubernetes_decides_where_libyaml_differs() {
+    for (text, expected) in [
+        (r#"["\'", '\', \/, "\\/"]"#, Ok(r#"["'","\\","\\/","\\/"]"#)),
+        (r#""\U00010000\'""#, Ok("\"\u{10000}'\"")),
+        ("[a:, {b:}]", Ok(r#"["a:",{"b:":null}]"#)),
+        ("[!a, b, c!, '!d',e]", Ok(r#"["b","c!","!d","e"]"#)),
+        ("a: |\n  b ", Ok(r#"{"a":"b "}"#)),
+        ("a: |\n  b", Ok(r#"{"a":"b"}"#)),
+        ("\u{ff21}: 1\n\u{feff}b: 2", Ok("{\"\u{feff}b\":2,\"\u{ff21}\":1}")),
+        (r#""\/""#, Err("yaml: found unknown escape character")),
+        ("[!<a>, b]", Err("yaml: did not find expected whitespace or line break")),
+        ("a:\n  b: [http://web?c]", Err("yaml: line 1: did not find expected ',' or ']'")),
+        ("%YAML 1.2\n---\na", Err("yaml: found incompatible YAML document")),
+    ] {
+        let result = parse_first(text).map(|document| document.value.to_json());
+        assert_eq!(result.as_deref().map_err(SyntaxError::yaml_message), expected, "{text}");
+    }
+}
+
+#[test]
+fn every_short_text_has_a_value_or_an_error_with_a_position() {
+    let pieces = ["[", "]", "{", ",", "!", "!<a>", ":", "?", " ", "\n", "|\n ", "\"", "'", "\\", "é", "&a ", "*a"];
+    for number in 0..pieces.len().pow(4) {
+        let text: String = (0..4).map(|place| pieces[number / pieces.len().pow(place) % pieces.len()]).collect();
+        assert!(parse_first(&text).err().is_none_or(|error| error.position.is_known()), "{text}");
+    }
+}
+
+#[test]
+fn texts_that_need_quadratic_time_or_memory_are_rejected() {
+    for (text, expected) in [
+        ((0..1000).map(|number| format!("%TAG !{number}! a\n")).collect(), "the %TAG directives are too long"),
+        (format!("[{}]", "a:, ".repeat(1000)), "found unexpected ':'"),
+        (format!("[&a {}{}]", "a".repeat(500_000), ", *a".repeat(10_000)), "document contains excessive aliasing"),
+    ] {
+        let message = parse_first(&text).expect_err(expected).message;
+        assert!(message.ends_with(expected), "{message}");
+    }
+}

@@ -5,14 +5,13 @@ use crate::dry_run::DryRun;
 use crate::error::CommandError;
 use crate::find::{self, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
-use crate::json_check::json_error;
 use crate::outcome::Outcome;
 use crate::output::{Printer, print_object};
 use crate::record::patch_record;
 use rollscope_api::errors::ApiError;
 use rollscope_api::go_text::quote;
 use rollscope_api::value::Value;
-use rollscope_api::yaml;
+use rollscope_api::yaml::{self, json_error};
 use rollscope_cluster::apiserver::request::{FieldValidation, PatchOptions, PatchType, Subresource};
 
 pub(crate) const FLAGS: &[Flag] = &[
