@@ -7,7 +7,8 @@ use std::fs;
 use std::path::Path;
 
 /// The layers in order. Each may only use the ones before it.
-const LAYERS: [&str; 9] = [
+const LAYERS: [&str; 10] = [
+    "rollscope-documentation",
     "rollscope-api",
     "rollscope-words",
     "rollscope-cluster",

@@ -50,9 +50,24 @@ fn compare_with_allowance(
     scenario: &Scenario,
     command_number: usize,
 ) -> Option<(&'static str, Comparison)> {
+    if recorded["run"].as_str()?.split(' ').any(|word| word == "explain") {
+        let allowance = "the paragraph \"Possible enum values\" is not compared: Rollscope lists the values without describing them";
+        return Some((allowance, compare(&without_enum_descriptions(recorded)?, ours)));
+    }
     let keys = sort_keys(scenario, command_number)?;
     let comparison = compare(&with_ties_ordered(recorded, &keys)?, &with_ties_ordered(ours, &keys)?);
     Some(("rows with the same sort key are compared in any order", comparison))
+}
+
+/// Removes each paragraph "Possible enum values", and the blank line before it, from the output of `kubectl explain`.
+fn without_enum_descriptions(run: &Value) -> Option<Value> {
+    let mut run = run.clone();
+    let lines = run["out"].as_array_mut()?;
+    while let Some(heading) = lines.iter().position(|line| line[1] == "    Possible enum values:") {
+        let length = lines[heading..].iter().position(|line| line[1] == "" || line[1] == "    ")?;
+        lines.drain(heading.checked_sub(1)?..heading + length);
+    }
+    Some(run)
 }
 
 fn describe(name: &str, (kind, milliseconds, _): LineId) -> String {

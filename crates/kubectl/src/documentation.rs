@@ -1,7 +1,7 @@
 //! Kubernetes' documentation of API fields, which `kubectl explain` and the manifest editor show.
 //!
-//! `cargo xtask schema` writes `documentation.json`, which contains the printed parts of the server's OpenAPI v3 schemas. The feature
-//! `documentation` compiles it in. The page loads it later with `load`, because it takes a quarter of a megabyte.
+//! It comes from `rollscope-documentation`, and the feature `documentation` compiles it in. The page fetches it as `documentation.json`
+//! and calls `load`, because it takes a quarter of a megabyte.
 
 use rollscope_api::schema::Struct;
 use serde_json::{Map, Value};
@@ -29,7 +29,7 @@ pub fn is_loaded() -> bool {
 
 #[cfg(any(test, feature = "documentation"))]
 pub(crate) fn schemas() -> Option<&'static Schemas> {
-    Some(SCHEMAS.get_or_init(|| serde_json::from_str(include_str!("documentation.json")).unwrap_or_default()))
+    Some(SCHEMAS.get_or_init(|| serde_json::from_str(rollscope_documentation::JSON).unwrap_or_default()))
 }
 
 #[cfg(not(any(test, feature = "documentation")))]

@@ -54,7 +54,7 @@ pub(crate) fn bundle(project: &Project, profile: Profile, modules: &Modules, out
         esbuild.arg(sheet);
     }
     esbuild
-        .arg(project.root().join(schema::DOCUMENTATION))
+        .arg(schema::write_documentation(project)?)
         .args(["embed.js", "embed.css"].map(|name| project.web().join("embed").join(name)))
         .args(["--bundle", "--format=esm", "--splitting", LANGUAGE, "--log-level=warning"])
         .args(["--entry-names=[name]-[hash]", "--chunk-names=[name]-[hash]", "--asset-names=[name]-[hash]"])

@@ -34,6 +34,8 @@ pub(crate) fn write(project: &Project, folder: &Path) -> Result<()> {
     for package in &same {
         text += &format!("{}\n", package.name);
     }
+    text += "\nThe descriptions of API types and fields are by The Kubernetes Authors, and come from the package k8s-openapi.\n";
+    text += "Both use the same license.\n";
     for package in &same {
         for notice in texts(&package.folder, &["NOTICE"])? {
             text += &section(package, &notice);

@@ -1,19 +1,16 @@
-//! `cargo xtask schema`: generates the table of API types and the descriptions for `kubectl explain` from
-//! `tests/conformance/api/{schema,openapi}.json`, which were exported from Kubernetes.
+//! `cargo xtask schema`: generates the table of API types from `tests/conformance/api/schema.json`, which was exported from Kubernetes.
 
 use std::fmt::Write;
+use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use crate::files;
 use crate::project::Project;
 
 const SCHEMA: &str = "tests/conformance/api/schema.json";
-const OPENAPI: &str = "tests/conformance/api/openapi.json";
 const TABLE: &str = "crates/api/src/schema/table.rs";
-/// Relative to the root of the repository. The page loads a copy.
-pub(crate) const DOCUMENTATION: &str = "crates/kubectl/src/documentation.json";
 
 /// Types with custom (un)marshalling.
 const SPECIAL: [(&str, &str); 4] = [
@@ -44,27 +41,25 @@ const HEAD: &str = "//! The types of Kubernetes' API that a Deployment, a Replic
 const ROLLBACK_CONFIG: &str = "\npub(super) static ROLLBACK_CONFIG: Struct = Struct { go: \"v1beta1.RollbackConfig\", package: \"io.k8s.api.apps.v1beta1\", fields: \
      &[\n    field(\"Revision\", \"revision\", Type::Scalar(\"int64\", Scalar::Int64)).omitempty(),\n]};\n";
 
-/// The OpenAPI members that `kubectl explain` prints.
-const PRINTED: [&str; 9] = ["$ref", "additionalProperties", "allOf", "description", "enum", "items", "properties", "required", "type"];
-
 pub(crate) fn run(project: &Project) -> Result<()> {
-    for (path, text) in outputs(project)? {
-        files::write(&project.root().join(path), &text)?;
-        println!("{path}: {} bytes", text.len());
-    }
-    Ok(())
+    let text = table(project)?;
+    println!("{TABLE}: {} bytes", text.len());
+    files::write(&project.root().join(TABLE), &text)
 }
 
-/// Returns the contents of the generated files by path.
-fn outputs(project: &Project) -> Result<[(&'static str, String); 2]> {
-    let read = |path: &str| -> Result<Value> {
-        serde_json::from_str(&files::read(&project.root().join(path))?).with_context(|| format!("{path} is no JSON"))
-    };
-    let (schema, openapi) = (read(SCHEMA)?, read(OPENAPI)?);
-    Ok([(TABLE, table(&schema, &openapi)?), (DOCUMENTATION, texts(&openapi)?)])
+/// Writes the descriptions that the page loads for `kubectl explain` and the editor. Returns the path.
+pub(crate) fn write_documentation(project: &Project) -> Result<PathBuf> {
+    let folder = project.work("documentation");
+    files::create_folder(&folder)?;
+    let path = folder.join("documentation.json");
+    files::write(&path, rollscope_documentation::JSON)?;
+    Ok(path)
 }
 
-fn table(schema: &Value, openapi: &Value) -> Result<String> {
+fn table(project: &Project) -> Result<String> {
+    let schema: Value =
+        serde_json::from_str(&files::read(&project.root().join(SCHEMA))?).with_context(|| format!("{SCHEMA} is no JSON"))?;
+    let openapi: &Value = &serde_json::from_str(rollscope_documentation::JSON)?;
     let structs = schema["structs"].as_object().context("the schema has no structs")?;
     let mut out = String::from(HEAD);
     for (key, structure) in structs {
@@ -172,7 +167,7 @@ fn write_struct(key: &str, structure: &Value, openapi: &Value, older: Option<(&s
     }
     let package = openapi_package(text(structure, "package"));
     let name = key.rsplit('.').next().unwrap_or_default();
-    let required = openapi["schemas"][format!("{package}.{name}")]["required"].as_array();
+    let required = openapi[format!("{package}.{name}")]["required"].as_array();
     let required: Vec<&str> = required.into_iter().flatten().filter_map(Value::as_str).collect();
     writeln!(out, "\npub(super) static {}{suffix}: Struct = Struct {{ go: {go:?}, package: {package:?}, fields: &[", constant(key))?;
     for field in structure["fields"].as_array().into_iter().flatten() {
@@ -185,29 +180,6 @@ fn write_struct(key: &str, structure: &Value, openapi: &Value, older: Option<(&s
     Ok(())
 }
 
-/// Returns the schemas with the members that are printed, one per line.
-fn texts(openapi: &Value) -> Result<String> {
-    let schemas = openapi["schemas"].as_object().context("the OpenAPI document has no schemas")?;
-    let lines: Vec<String> = schemas.iter().map(|(name, schema)| format!("{}:{}", Value::from(name.as_str()), printed(schema))).collect();
-    Ok(format!("{{\n{}\n}}\n", lines.join(",\n")))
-}
-
-/// Reduces a schema to the members that are printed. References become plain names.
-fn printed(schema: &Value) -> Value {
-    let Some(members) = schema.as_object() else { return schema.clone() };
-    let mut kept = Map::new();
-    for (key, value) in members.iter().filter(|(key, _)| PRINTED.contains(&key.as_str())) {
-        let value = match (key.as_str(), value) {
-            ("$ref", Value::String(path)) => Value::from(path.rsplit('/').next().unwrap_or_default()),
-            ("properties", Value::Object(fields)) => fields.iter().map(|(name, field)| (name.clone(), printed(field))).collect(),
-            ("allOf", Value::Array(parts)) => parts.iter().map(printed).collect(),
-            _ => printed(value),
-        };
-        kept.insert(key.clone(), value);
-    }
-    Value::Object(kept)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -215,9 +187,7 @@ mod tests {
     #[test]
     fn what_is_committed_is_what_the_command_writes() {
         let project = Project::find().expect("Cargo runs the tests");
-        for (path, text) in outputs(&project).expect("the recorded schemas are well formed") {
-            let committed = files::read(&project.root().join(path)).expect("the file is committed");
-            assert!(committed == text, "{path} is not what its sources say: run `cargo xtask schema`");
-        }
+        let committed = files::read(&project.root().join(TABLE)).expect("the file is committed");
+        assert!(committed == table(&project).expect("the schema is well formed"), "{TABLE} is outdated: run `cargo xtask schema`");
     }
 }

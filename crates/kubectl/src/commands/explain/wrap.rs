@@ -1,45 +1,26 @@
-//! Wraps and indents text. Models github.com/mitchellh/go-wordwrap.
+//! Lays out the descriptions of `kubectl explain`.
 
-/// Breaks lines at spaces so that they have at most `limit` characters. Longer words are not broken.
-pub(super) fn wrap(limit: usize, text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    let mut line_length = 0;
-    let (mut word, mut space) = (String::new(), String::new());
-    for c in text.chars() {
-        let (word_length, space_length) = (word.chars().count(), space.chars().count());
-        if c == '\n' {
-            if !word.is_empty() || line_length + space_length <= limit {
-                out.push_str(&space);
+const MARGIN: &str = "    ";
+const WIDTH: usize = 76;
+
+/// Indents a text and breaks its lines between words. Words that are longer than a line stay whole.
+pub(super) fn fill(text: &str) -> String {
+    let mut lines = Vec::new();
+    for paragraph in text.split('\n') {
+        let (mut line_start, mut word_start) = (0, 0);
+        for piece in paragraph.split_inclusive([' ', '\t']) {
+            let before = &paragraph[line_start..word_start];
+            let length = piece.trim_end().chars().count().min(WIDTH - 1);
+            if length > 0 && before.chars().count() + length > WIDTH {
+                lines.push(before.trim_end());
+                line_start = word_start;
             }
-            out.push_str(&word);
-            out.push('\n');
-            (line_length, word, space) = (0, String::new(), String::new());
-        } else if c.is_whitespace() && c != '\u{a0}' {
-            if space.is_empty() || !word.is_empty() {
-                line_length += space_length + word_length;
-                out.push_str(&space);
-                out.push_str(&word);
-                (word, space) = (String::new(), String::new());
-            }
-            space.push(c);
-        } else {
-            word.push(c);
-            if line_length + word_length + 1 + space_length > limit && word_length + 1 < limit {
-                out.push('\n');
-                line_length = 0;
-                space.clear();
-            }
+            word_start += piece.len();
         }
+        let last = &paragraph[line_start..];
+        lines.push(if last.chars().count() > WIDTH { last.trim_end() } else { last });
     }
-    if !word.is_empty() || line_length + space.chars().count() <= limit {
-        out.push_str(&space);
-    }
-    out + &word
-}
-
-pub(super) fn indent(amount: usize, text: &str) -> String {
-    let pad = " ".repeat(amount);
-    format!("{pad}{}", text.replace('\n', &format!("\n{pad}")))
+    lines.into_iter().flat_map(|line| [MARGIN, line, "\n"]).collect()
 }
 
 #[cfg(test)]
@@ -48,9 +29,9 @@ mod tests {
 
     #[test]
     fn breaks_lines_at_spaces() {
-        assert_eq!(wrap(10, "one two three four"), "one two\nthree four");
-        assert_eq!(wrap(5, "a verylongword b"), "a\nverylongword\nb");
-        assert_eq!(wrap(10, "a\nb \n"), "a\nb \n");
-        assert_eq!(indent(2, "a\nb"), "  a\n  b");
+        let word = "x".repeat(WIDTH - 2);
+        assert_eq!(fill(&format!("{word} a b")), format!("    {word} a\n    b\n"));
+        assert_eq!(fill(&format!("a {word}{word} b")), format!("    a\n    {word}{word}\n    b\n"));
+        assert_eq!(fill("a\nb \n"), "    a\n    b \n    \n");
     }
 }
