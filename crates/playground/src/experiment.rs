@@ -7,7 +7,7 @@ use crate::branch::Branch;
 use crate::command::{Command, Input};
 use crate::records::Moment;
 use crate::scenario::{FirstView, Scenario, ScenarioError, parse};
-use crate::timed_moment::TimedMoment;
+use crate::timed_moment::{TimedMoment, WithinInstant};
 use crate::what_if::Trial;
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::time::SimTime;
@@ -166,8 +166,11 @@ pub struct SavedBranch {
     pub scenario: String,
     /// The time that was shown.
     pub now: SimTime,
-    /// The moment that was shown.
-    pub moment: Moment,
+    /// `None` after everything that happens at this time.
+    pub within: Option<WithinInstant>,
+    /// Takes the place of `within` in formats 1 and 2.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub moment: Option<Moment>,
     pub forked_at: Option<SimTime>,
 }
 
@@ -178,16 +181,15 @@ pub struct Restoring {
     goals: Vec<Goal>,
     /// Index of the branch that is being replayed.
     next: usize,
-    /// The moment that a scenario shows first.
-    opens_at: Option<TimedMoment>,
 }
 
 /// How far to replay a branch, and which moment to show afterwards.
 #[derive(Clone, Copy, Debug)]
 struct Goal {
     until: SimTime,
-    now: SimTime,
-    moment: Moment,
+    shown: TimedMoment,
+    /// See [`SavedBranch::moment`].
+    counted: Option<Moment>,
 }
 
 impl Restoring {
@@ -200,7 +202,8 @@ impl Restoring {
         let mut branches_created = numbers.filter(|number| *number <= MAX_NUMBER).max().unwrap_or(0);
         for saved in saved.iter().take(MAX_BRANCHES) {
             let scenario = parse(&saved.scenario, None)?;
-            goals.push(Goal { until: scenario.until, now: saved.now.min(scenario.until), moment: saved.moment });
+            let shown = TimedMoment { at: saved.now.min(scenario.until), within: saved.within };
+            goals.push(Goal { until: scenario.until, shown, counted: saved.moment });
             let mut branch = Branch::new(scenario.config, scenario.steps);
             branch.forked_at = saved.forked_at;
             let is_taken = branches.iter().any(|other| other.number == saved.number);
@@ -213,15 +216,13 @@ impl Restoring {
             return Err(ScenarioError { at: Default::default(), message: rollscope_words::key("no branch").into() });
         }
         let current = current.min(branches.len() - 1);
-        Ok(Restoring { experiment: Experiment { branches_created, branches, current }, goals, next: 0, opens_at: None })
+        Ok(Restoring { experiment: Experiment { branches_created, branches, current }, goals, next: 0 })
     }
 
     /// Plays a scenario up to the moment that it shows first. All later steps are still to come.
     pub fn open(scenario: Scenario) -> Restoring {
-        let opens_at = scenario.view.moment;
-        let goal =
-            opens_at.map(|moment| Goal { until: moment.at, now: moment.at, moment: Moment { steps: usize::MAX, inputs: usize::MAX } });
-        Restoring { experiment: Experiment::from_scenario(scenario), goals: goal.into_iter().collect(), next: 0, opens_at }
+        let goal = scenario.view.moment.map(|shown| Goal { until: shown.at, shown, counted: None });
+        Restoring { experiment: Experiment::from_scenario(scenario), goals: goal.into_iter().collect(), next: 0 }
     }
 
     /// Continues the replay. Calls `go_on` before each step, and returns `false` as soon as that returns `false`.
@@ -231,9 +232,9 @@ impl Restoring {
             if !branch.advance(goal.until, go_on) {
                 return false;
             }
-            branch.seek(goal.now);
-            if branch.moment() > goal.moment {
-                branch.go_to(goal.moment);
+            match goal.counted {
+                Some(counted) => branch.go_to_counted(goal.shown.at, counted),
+                None => branch.go_to_timed(goal.shown),
             }
             self.next += 1;
         }
@@ -251,18 +252,15 @@ impl Restoring {
     }
 
     /// Returns the experiment. Call this after `run` has returned `true`.
-    pub fn finish(mut self) -> Experiment {
-        if let Some(moment) = self.opens_at {
-            self.experiment.branch_mut().go_to_timed(moment);
-        }
+    pub fn finish(self) -> Experiment {
         self.experiment
     }
 }
 
 impl Branch {
     pub fn to_saved(&self, name: &str, about: &str) -> SavedBranch {
-        let scenario = self.to_scenario(name, about);
-        SavedBranch { number: self.number(), scenario, now: self.now(), moment: self.moment(), forked_at: self.forked_at() }
+        let (scenario, within) = (self.to_scenario(name, about), self.timed_moment().within);
+        SavedBranch { number: self.number(), scenario, now: self.now(), within, moment: None, forked_at: self.forked_at() }
     }
 
     /// Returns a scenario up to the last known change, which shows the present moment first.

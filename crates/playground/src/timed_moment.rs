@@ -1,8 +1,23 @@
-//! Moments in scenario files and links, which later releases must find again although they may take other steps.
+//! Moments in storage, files and links, which later releases must find again although they may take other steps.
+//!
+//! The time decides. Counts only choose among the moments that have this time.
 
 use crate::branch::Branch;
 use crate::records::Moment;
+use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::time::SimTime;
+use rollscope_cluster::trace::StepKind;
+use serde::{Deserialize, Serialize};
+
+/// The kinds of steps that storage formats 1 and 2 counted. Never add one: it would shift all moments that they stored.
+const COUNTED_KINDS: [StepKind; 6] = [
+    StepKind::Delivery,
+    StepKind::NodeEvents,
+    StepKind::GarbageCollection,
+    StepKind::NodeControllers,
+    StepKind::Sync(Controller::Deployment),
+    StepKind::Sync(Controller::ReplicaSet),
+];
 
 /// A moment that is given by its time. Much can happen at the same time, so it also says how much of that is over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,7 +34,7 @@ impl From<SimTime> for TimedMoment {
 }
 
 /// A moment between two things that happen at the same time.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct WithinInstant {
     /// The number of inputs and controller actions of this time that are over.
     pub actions: usize,
@@ -42,7 +57,7 @@ impl Branch {
         TimedMoment { at: now, within: Some(WithinInstant { actions: actions.len(), steps: here.steps - last.steps }) }
     }
 
-    /// Moves to a moment, or to the nearest one if this release takes other steps.
+    /// Moves to a moment, or to the nearest one of the same time if this release takes other steps.
     pub fn go_to_timed(&mut self, moment: TimedMoment) {
         self.seek(moment.at);
         let Some(within) = moment.within else { return };
@@ -56,7 +71,33 @@ impl Branch {
             Some(input) if input.inputs > last.inputs => input.steps,
             Some(action) => action.steps - 1,
         };
-        self.go_to(Moment { steps: last.steps.saturating_add(within.steps).min(most_steps), ..last });
+        self.go_back_within_instant(Moment { steps: last.steps.saturating_add(within.steps).min(most_steps), ..last });
+    }
+
+    /// Moves to a moment of storage format 1 or 2, which counted steps and inputs from the start of the branch.
+    ///
+    /// If the count of steps leads to another time or past an input, moves as far as the time and the count of inputs allow.
+    pub(crate) fn go_to_counted(&mut self, at: SimTime, counted: Moment) {
+        self.seek(at);
+        let (beginning, end) = (self.beginning_of(at), self.moment());
+        let inputs = counted.inputs.max(beginning.inputs).min(end.inputs);
+        let steps_before = |input: usize| self.after_input(input).map_or(end.steps, |moment| moment.steps.min(end.steps));
+        let fewest = if inputs > beginning.inputs { steps_before(inputs - 1) } else { beginning.steps + 1 };
+        let most = steps_before(inputs);
+        let next_step = (0..most).filter(|&step| COUNTED_KINDS.contains(&self.steps()[step].kind)).nth(counted.steps);
+        self.go_back_within_instant(Moment { steps: next_step.filter(|&step| step >= fewest).unwrap_or(most), inputs });
+    }
+
+    /// Moves from the end of an instant to one of its moments, without changing the clock.
+    fn go_back_within_instant(&mut self, moment: Moment) {
+        let now = self.now();
+        if moment < self.moment() {
+            self.go_to(moment);
+        }
+        // The clock reaches an instant only with its first step.
+        if self.now() < now {
+            self.go_to(Moment { steps: moment.steps + 1, ..moment });
+        }
     }
 
     /// Returns the moment before anything happens at a time.

@@ -3,6 +3,7 @@
 mod open;
 mod restore;
 pub(super) mod saved;
+mod session;
 pub(super) mod storage;
 
 use super::manifest::{FIRST_MANIFEST, OpenEdit};
@@ -261,7 +262,7 @@ impl App {
         let draft = last_manifest(experiment.branch());
         let state = &mut self.experiments;
         (state.name, state.about, state.example) = (name, about, example);
-        (state.shows_watch_list, state.is_open) = (example.is_some(), false);
+        (state.shows_watch_list, state.is_open, state.reopened_from) = (example.is_some(), false, None);
         (state.is_first_visit, state.is_from_link, state.is_touched) = (false, false, !experiment.branch().inputs().is_empty());
         self.messages.notice = None;
         self.replace_experiment(experiment, draft.unwrap_or_else(|| FIRST_MANIFEST.to_string()), Vec::new(), None);
@@ -355,6 +356,7 @@ impl App {
             history: self.terminal.history.clone(),
             grouping: self.display.stage.grouping,
             speed: self.time.speed,
+            panel: None,
         }
     }
 
@@ -378,7 +380,7 @@ impl App {
             return;
         }
         self.experiments.last_saved = now;
-        match self.experiments.storage.save(&self.to_saved(true), self.summary()) {
+        match self.experiments.storage.save(&self.to_saved(true), self.summary(), self.experiments.reopened_from.as_deref()) {
             Ok(deleted) => {
                 self.experiments.refusal = None;
                 if let Some(id) = self.experiments.reopened_from.take() {

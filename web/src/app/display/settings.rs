@@ -9,13 +9,16 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const KEY: &str = "rollscope.settings";
 
+/// The aliases are the names that earlier releases stored.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(default)]
 pub(crate) struct Settings {
     pub theme: Theme,
     /// Makes everything larger.
+    #[serde(alias = "projector")]
     pub is_projector: bool,
     /// Enables keys without Ctrl, such as F and the arrows.
+    #[serde(alias = "keys")]
     pub has_single_keys: bool,
     /// `boot.js` reads it too.
     #[serde(serialize_with = "write_language", deserialize_with = "read_language")]

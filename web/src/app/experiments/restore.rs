@@ -159,6 +159,9 @@ impl App {
         (state.example, state.shows_watch_list) = (Example::find(&saved.example), saved.shows_watch_list);
         (state.is_first_visit, state.is_from_link, state.is_touched) = (saved.is_first_visit, false, true);
         state.reopened_from = reopened;
+        if let Some(panel) = saved.panel {
+            self.open_panel(panel);
+        }
         self.replace_experiment(experiment, saved.draft, saved.history, saved.edit);
         (self.display.stage.grouping, self.time.speed) = (saved.grouping, saved.speed);
     }

@@ -1,5 +1,7 @@
 //! One saved experiment: all of its branches, the draft, and how the user looked at it.
 
+use super::session::Session;
+use crate::app::Panel;
 use crate::app::manifest::OpenEdit;
 use crate::words::{t, tf};
 use rollscope_playground::experiment::SavedBranch;
@@ -7,8 +9,8 @@ use rollscope_playground::scenario::Grouping;
 use serde::{Deserialize, Serialize};
 use serde_json::error::Category;
 
-/// Goes up whenever older pages could no longer read what is written.
-pub(super) const VERSION: u64 = 1;
+/// Goes up whenever the format changes. `tests/compat` has a sample of each version.
+pub(super) const VERSION: u64 = 3;
 
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub(in crate::app) struct SavedExperiment {
@@ -32,6 +34,9 @@ pub(in crate::app) struct SavedExperiment {
     pub history: Vec<String>,
     pub grouping: Grouping,
     pub speed: i32,
+    /// The panel to open. Only format 2 stores one with each experiment.
+    #[serde(skip)]
+    pub panel: Option<Panel>,
 }
 
 /// Every version has this.
@@ -52,10 +57,12 @@ impl SavedExperiment {
             Category::Io | Category::Syntax | Category::Eof => tf("It is not JSON: {}.", &[&error]),
         };
         let header: Header = serde_json::from_str(text).map_err(|error| describe(error, "It does not say which format it has."))?;
-        if header.version != VERSION {
-            return Err(tf("It was stored by another Rollscope, in format {}.", &[&header.version]));
-        }
-        serde_json::from_str(text).map_err(|error| describe(error, "It holds no experiment."))
+        let saved = match header.version {
+            1 | VERSION => serde_json::from_str(text),
+            2 => serde_json::from_str::<Session>(text).map(SavedExperiment::from),
+            version => return Err(tf("It was stored by another Rollscope, in format {}.", &[&version])),
+        };
+        saved.map_err(|error| describe(error, "It holds no experiment."))
     }
 }
 
@@ -63,7 +70,7 @@ impl SavedExperiment {
 mod tests {
     use super::*;
     use rollscope_playground::editing::Editing;
-    use rollscope_playground::records::Moment;
+    use rollscope_playground::timed_moment::WithinInstant;
     use rollscope_playground::view::SimTime;
 
     #[test]
@@ -72,7 +79,8 @@ mod tests {
             number,
             scenario: "{}".into(),
             now: SimTime(1_500),
-            moment: Moment { steps: 3, inputs: 1 },
+            within: Some(WithinInstant { actions: 1, steps: 3 }),
+            moment: None,
             forked_at,
         };
         let editing = Editing { line: "kubectl edit deploy".into(), at: SimTime(7), text: "a".into(), ..Editing::default() };
@@ -91,6 +99,7 @@ mod tests {
             history: vec!["kubectl get rs".into()],
             grouping: Grouping::Node,
             speed: -1,
+            panel: None,
         };
         assert_eq!(SavedExperiment::parse(&saved.to_text()), Ok(saved));
     }
