@@ -1,0 +1,245 @@
+//! Runs every command as a process. Scripts rely on these flags, exit codes and JSON keys, so later releases may only add to them.
+
+use serde_json::{Value, json};
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+const COMMANDS: [&str; 8] = ["run", "svg", "link", "lint", "default", "hash", "parity", "test"];
+const MANIFEST: &str = include_str!("../../../web/src/first.yaml");
+const SCENARIO: &str = include_str!("../../../tests/compat/38878c3/experiment.yaml");
+const LINKS: &str = include_str!("../../../tests/compat/38878c3/links.txt");
+const DOCUMENT: &str = include_str!("../../../docs/cli.md");
+
+/// The working directory of one test.
+struct Folder(PathBuf);
+
+struct Printed {
+    out: String,
+    err: String,
+}
+
+impl Folder {
+    fn new(test: &str) -> Folder {
+        let folder = Folder(Path::new(env!("CARGO_TARGET_TMPDIR")).join("commands").join(test));
+        fs::create_dir_all(&folder.0).expect("the target folder is writable");
+        folder.write("web.yaml", MANIFEST);
+        folder.write("branches-and-failures.yaml", SCENARIO);
+        folder
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).expect("the target folder is writable");
+    }
+
+    /// Runs `rollscope` with the words of `line`, and checks its exit code.
+    #[track_caller]
+    fn run(&self, line: &str, code: i32) -> Printed {
+        self.pipe("", line, code)
+    }
+
+    #[track_caller]
+    fn pipe(&self, input: &str, line: &str, code: i32) -> Printed {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_rollscope"));
+        command.args(line.split_whitespace()).current_dir(&self.0).env_remove("CLICOLOR_FORCE");
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("Cargo has built it");
+        child.stdin.take().expect("the input is piped").write_all(input.as_bytes()).expect("the command reads its input");
+        let output = child.wait_with_output().expect("the command ends");
+        let [out, err] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("the output is UTF-8"));
+        assert_eq!(output.status.code(), Some(code), "rollscope {line}\n{out}{err}");
+        Printed { out, err }
+    }
+}
+
+impl Printed {
+    fn values(&self) -> Vec<Value> {
+        serde_json::Deserializer::from_str(&self.out).into_iter().collect::<Result<_, _>>().expect("the output is JSON")
+    }
+}
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "no {part:?} in:\n{text}");
+}
+
+#[track_caller]
+fn assert_keys(object: &Value, keys: &str) {
+    for key in keys.split_whitespace() {
+        assert!(object.get(key).is_some(), "no key {key} in {object}");
+    }
+}
+
+#[test]
+fn run_takes_a_file_standard_input_or_a_link() {
+    let folder = Folder::new("run");
+    let account = folder.run("run branches-and-failures.yaml", 0).out;
+    assert_has(&account, "0:01  $ kubectl set image deployment/web web=web:2\n");
+    assert_eq!(folder.pipe(SCENARIO, "run -", 0).out, account);
+    for link in LINKS.lines().take(5) {
+        assert_has(&folder.run(&format!("run {link}"), 0).out, "ScalingReplicaSet");
+    }
+    assert_has(&folder.pipe(&SCENARIO.replace("deployment/web", "deployment/other"), "run -", 0).out, "NotFound");
+    assert_has(&folder.run("run web.yaml", 2).err, "web.yaml:1:1: unknown key");
+    assert_has(&folder.run(&format!("run {}", &LINKS[..40]), 2).err, "cut off");
+}
+
+#[test]
+fn a_trace_has_one_object_per_line() {
+    let trace = Folder::new("trace").pipe(SCENARIO, "run - --trace", 0);
+    let lines = trace.values();
+    assert_eq!(lines.len(), trace.out.lines().count());
+    lines.iter().for_each(|line| assert_keys(line, "t"));
+    let last = |key: &str| lines.iter().rfind(|line| line.get(key).is_some()).unwrap_or_else(|| panic!("no line has {key}"));
+    assert_keys(last("run"), "exit ended out err");
+    assert_eq!(last("run")["out"], json!([[4, "deployment.apps/web scaled"]]));
+    assert_keys(&last("event")["event"], "object type reason message");
+    assert_keys(&last("inject")["inject"], "node state");
+    let [deployment, set, node] = ["deployments", "replicaSets", "nodes"].map(|key| &last("deployments")[key][0]);
+    for object in [deployment, set] {
+        assert_keys(object, "name revision specReplicas replicas readyReplicas availableReplicas terminatingReplicas");
+    }
+    assert_keys(deployment, "generation observedGeneration paused updatedReplicas unavailableReplicas collisionCount");
+    assert_keys(&deployment["conditions"][0], "type status reason message lastUpdateTime lastTransitionTime");
+    assert_keys(set, "owner hash revisionHistory desired max fullyLabeledReplicas");
+    assert_keys(&set["pods"], "pending running ready terminating");
+    assert_keys(node, "name ready taints unschedulable");
+}
+
+#[test]
+fn svg_follows_its_flags() {
+    let folder = Folder::new("svg");
+    let svg = |flags: &str, code| folder.run(&format!("svg branches-and-failures.yaml {flags}"), code);
+    let plain = svg("", 0).out;
+    assert!(plain.starts_with("<svg ") && plain.ends_with("</svg>\n"));
+    assert_has(&plain, "5 available");
+    assert_eq!(svg("--at 1:03 --deployment web --theme auto --lang en --width 680", 0).out, plain);
+    let changes =
+        [("--at 20s", "8 available"), ("--width 400", "viewBox=\"0 0 400 "), ("--lang zh-CN", "可用"), ("--animate", "@keyframes")];
+    for (flags, part) in changes {
+        assert_has(&svg(flags, 0).out, part);
+        assert!(!plain.contains(part), "{part}");
+    }
+    let [light, dark] = ["--theme light", "--theme dark"].map(|flags| svg(flags, 0).out);
+    assert_ne!(light, dark);
+    assert_eq!([plain, light, dark].map(|svg| svg.contains("prefers-color-scheme")), [true, false, false]);
+    for flags in ["--at soon", "--at 9h", "--deployment other", "--theme blue", "--lang fr", "--width 319", "--width 2001"] {
+        assert_eq!(svg(flags, 2).out, "");
+    }
+}
+
+#[test]
+fn link_holds_the_scenario_and_the_moment() {
+    let folder = Folder::new("link");
+    let link = folder.pipe(SCENARIO, "link - --at 0:02", 0).out;
+    assert!(link.starts_with("#s"), "{link}");
+    let address = folder.run(&format!("link {link} --base https://rollscope.example/#old"), 0).out;
+    assert_eq!(address, format!("https://rollscope.example/{link}"));
+    assert_eq!(folder.run(&format!("svg {address}"), 0).out, folder.pipe(SCENARIO, "svg - --at 2s", 0).out);
+    assert_has(&folder.run("link #scenario/update", 0).out, "#s");
+}
+
+#[test]
+fn lint_fails_if_a_cluster_would_refuse() {
+    let folder = Folder::new("lint");
+    assert_has(&folder.run("lint web.yaml", 0).out, "web.yaml: a cluster would take this");
+    assert_has(&folder.pipe(&MANIFEST.replace("replicas", "repicas"), "lint - -o text", 1).out, "--> standard input:8:3");
+    let in_shop = MANIFEST.replacen("metadata:", "metadata:\n  namespace: shop", 1);
+    for (line, code) in [("lint -", 0), ("lint - --namespaces blog,shop", 0), ("lint - --namespaces blog", 1)] {
+        folder.pipe(&in_shop, line, code);
+    }
+    assert_has(&folder.pipe(&MANIFEST.replace("app: nginx", "app: web"), "lint - --update-from web.yaml", 1).out, "field is immutable");
+}
+
+#[test]
+fn lint_prints_json() {
+    let folder = Folder::new("lint-json");
+    let lint = |replicas: &str, line: &str, code| folder.pipe(&MANIFEST.replace("replicas: 3", replicas), line, code).values().remove(0);
+    let invalid = lint("replicas: -1", "lint - -o json", 1);
+    assert_keys(&invalid["errors"][0], "line column type field badValue detail message hint");
+    assert_keys(&invalid["notModelled"][0], "line column field message");
+    let misspelt = lint("repicas: 3", "lint - --output json", 1);
+    assert_eq!(misspelt["positions"], json!([{"line": 8, "column": 3}]));
+    assert_keys(&misspelt["hints"][0], "line column hint");
+    let update = lint("replicas: 4", "lint - -o json --update-from web.yaml", 0);
+    assert_eq!((&update["generationBefore"], &update["generationAfter"]), (&json!(1), &json!(2)));
+    for (report, stage, exit) in [(invalid, "validation", 1), (misspelt, "decoding", 1), (update, "accepted", 0)] {
+        assert_eq!((&report["stage"], &report["exit"]), (&json!(stage), &json!(exit)));
+        assert_keys(&report, "kubectl stdout strict lenient strictStatus yamlStrict yamlError positions");
+        assert_keys(&report, "errors statusMessage orderVaries warnings notModelled hints");
+        report.as_object().expect("it has keys").keys().for_each(|key| assert_has(DOCUMENT, &format!("`{key}`")));
+    }
+}
+
+#[test]
+fn default_prints_each_object() {
+    let folder = Folder::new("default");
+    let objects = folder.run("default web.yaml", 0).values();
+    assert_keys(&objects[0], "apiVersion kind metadata spec");
+    assert_eq!(objects[0]["spec"]["strategy"]["rollingUpdate"], json!({"maxSurge": "25%", "maxUnavailable": "25%"}));
+    assert_eq!(folder.pipe(&format!("{MANIFEST}---\n{MANIFEST}"), "default -", 0).values().len(), 2);
+    assert_eq!(folder.pipe("a: [", "default -", 1).out, "");
+}
+
+#[test]
+fn hash_prints_the_label() {
+    let folder = Folder::new("hash");
+    assert_eq!(folder.run("hash web.yaml", 0).out, "6b799bd7f6\n");
+    assert_eq!(folder.pipe(MANIFEST, "hash - --collision-count 0", 0).out, "5b5bf59fcb\n");
+    assert_has(&folder.run("hash web.yaml --dump", 0).out, "(v1.PodTemplateSpec){");
+    assert_eq!(folder.pipe("a: [", "hash -", 1).out, "");
+}
+
+#[test]
+fn parity_fails_on_a_difference() {
+    let folder = Folder::new("parity");
+    let trace = include_str!("../../../tests/conformance/scenarios/docs-update.trace.jsonl");
+    folder.write("docs-update.yaml", include_str!("../../../tests/conformance/scenarios/docs-update.yaml"));
+    folder.write("docs-update.trace.jsonl", trace);
+    folder.write("names.jsonl", include_str!("../../../tests/conformance/api/names.jsonl"));
+    for paths in [".", "docs-update.trace.jsonl", "docs-update.yaml names.jsonl"] {
+        assert_has(&folder.run(&format!("parity {paths}"), 0).out, "12 of 12");
+    }
+    folder.write("docs-update.trace.jsonl", &trace.replace("Scaled up", "Grew"));
+    assert_has(&folder.run("parity .", 1).out, "first differences:");
+}
+
+#[test]
+fn test_finds_wrong_output_and_updates_it() {
+    let folder = Folder::new("test");
+    let story =
+        "# A Deployment is created\n\n```console\n$ kubectl create deployment web --image=web:1\ndeployment.apps/web created\n```\n";
+    folder.write("story.md", &story.replace("web created", "web deleted"));
+    assert_has(&folder.run("test story.md", 1).out, "story.md: 1 mistake");
+    assert_eq!(folder.run("test story.md --update", 0).out, "story.md: ok, output updated\n");
+    assert_eq!(fs::read_to_string(folder.0.join("story.md")).expect("it was written"), story);
+    assert_has(&folder.run("test .", 0).out, "story.md: ok");
+}
+
+#[test]
+fn wrong_arguments_and_missing_files_exit_with_2() {
+    let folder = Folder::new("arguments");
+    assert_has(&folder.run("", 2).err, "Usage:");
+    for command in COMMANDS {
+        assert_has(&folder.run(command, 2).err, "Usage:");
+        assert_has(&folder.run(&format!("{command} web.yaml --unknown"), 2).err, "--unknown");
+        assert_has(&folder.run(&format!("{command} missing.yaml"), 2).err, "rollscope: missing.yaml: ");
+    }
+}
+
+#[test]
+fn the_manual_has_every_command_and_flag() {
+    let folder = Folder::new("help");
+    assert_eq!(folder.run("--version", 0).out, format!("rollscope {}\n", env!("CARGO_PKG_VERSION")));
+    let help = folder.run("--help", 0).out;
+    let listed = help.lines().skip_while(|line| *line != "Commands:").skip(1).map_while(|line| line.split_whitespace().next());
+    assert_eq!(listed.filter(|command| *command != "help").collect::<Vec<_>>(), COMMANDS);
+    let flags = |text: &str| -> std::collections::BTreeSet<String> {
+        let words = text.split(|c: char| !c.is_ascii_lowercase() && c != '-').filter_map(|word| word.strip_prefix("--"));
+        words.filter(|name| !name.starts_with('-') && *name != "help").map(str::to_string).collect()
+    };
+    for command in COMMANDS {
+        let section = DOCUMENT.split("\n## ").find(|section| section.lines().next() == Some(command)).expect("each command has a section");
+        assert_eq!(flags(section), flags(&folder.run(&format!("{command} --help"), 0).out), "{command}");
+    }
+}
