@@ -1,7 +1,7 @@
 //! Failures of real manifests: what fails, how, and what remains once the failure is lifted.
 
 use rollscope_cluster::cluster::ClusterConfig;
-use rollscope_cluster::node::MainContainer;
+use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::chart::chart;
 use rollscope_playground::command::Command;
@@ -68,17 +68,17 @@ fn a_lifted_failure_leaves_the_image_as_it_was() {
         experiment.apply_manifest(manifest.clone());
         seek(&mut experiment, 30);
         assert_eq!(pods(&experiment).0, 3);
-        let before = experiment.branch().cluster().image_behaviour(&image);
+        let before = experiment.branch().cluster().kubelets().image_behaviour(&image);
         for failure in FAILURES.into_iter().chain([second]) {
             experiment.inject(&Failure::Image(image.clone(), failure), &manifest);
-            assert_ne!(experiment.branch().cluster().image_behaviour(&image), before, "{failure:?}");
+            assert_ne!(experiment.branch().cluster().kubelets().image_behaviour(&image), before, "{failure:?}");
         }
         let failure = Failure::Image(image.clone(), second);
         assert_eq!(in_force(experiment.branch(), std::slice::from_ref(&image)), std::slice::from_ref(&failure));
         for command in failure.lift(experiment.branch()) {
             experiment.apply(command);
         }
-        assert_eq!(experiment.branch().cluster().image_behaviour(&image), before);
+        assert_eq!(experiment.branch().cluster().kubelets().image_behaviour(&image), before);
         assert_eq!(in_force(experiment.branch(), std::slice::from_ref(&image)), []);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::files;
 use rollscope_cluster::cluster::ClusterConfig;
-use rollscope_cluster::node::MainContainer;
+use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
 use rollscope_manifest::lint::{LintOptions, Severity, find_problems};

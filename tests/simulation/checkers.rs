@@ -6,9 +6,9 @@ use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::Controller;
+use rollscope_cluster::controllers::deployment::annotations::{self, MAX_REPLICAS_ANNOTATION};
+use rollscope_cluster::controllers::deployment::bounds::bounds_of;
 use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
-use rollscope_cluster::controllers::deployment::util::annotations::get_max_replicas_annotation;
-use rollscope_cluster::controllers::deployment::util::bounds::bounds_of;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::trace::{Rule, Step, StepKind};
 use rollscope_playground::explain::Wait;
@@ -132,7 +132,7 @@ fn total_size(replica_sets: &[&Rc<ReplicaSet>]) -> i32 {
 /// from the annotation `max-replicas` of that ReplicaSet.
 fn were_sized_together(replica_sets: &[&Rc<ReplicaSet>]) -> bool {
     let scaled = || replica_sets.iter().filter(|rs| rs.spec.replicas > 0);
-    let maximums: BTreeSet<Option<i32>> = scaled().map(|rs| get_max_replicas_annotation(rs)).collect();
+    let maximums: BTreeSet<Option<i32>> = scaled().map(|rs| annotations::size(rs, MAX_REPLICAS_ANNOTATION)).collect();
     maximums.len() <= 1 && maximums.into_iter().all(|max| max.is_some_and(|max| total_size(replica_sets) <= max))
 }
 

@@ -48,7 +48,7 @@ impl Script {
             commands.extend((0..4).map(|image| parse(&format!("{{image: \"{name}:{image}\", becomes: {{}}}}"))));
         }
         commands.push(parse("{pods: \"pod-template-hash\", do: ready}"));
-        for node in cluster.node_names() {
+        for node in cluster.kubelets().node_names() {
             commands.push(parse(&format!("{{node: {node}, state: up}}")));
             commands.push(Command::Kubectl(format!("kubectl uncordon {node}")));
         }

@@ -20,7 +20,6 @@ const KNOWN: &[(&str, &[&str])] = &[
             "BeingDeleted",
             "CollisionCounted",
             "Completed",
-            "CreateFailed",
             "DeadlineAwaited",
             "DeadlineSuspended",
             "GivenUp",
@@ -56,19 +55,7 @@ const KNOWN: &[(&str, &[&str])] = &[
             "SelectsEverything",
         ],
     ),
-    (
-        "rule ReplicaSet",
-        &[
-            "Adopted",
-            "CreationRefused",
-            "DeletionRefused",
-            "ExpectationsPending",
-            "PodsCreated",
-            "PodsDeleted",
-            "Released",
-            "StatusUpdated",
-        ],
-    ),
+    ("rule ReplicaSet", &["Adopted", "CreationRefused", "ExpectationsPending", "PodsCreated", "PodsDeleted", "Released", "StatusUpdated"]),
     (
         "rule of ranking",
         &["CreationTime", "DeletionCost", "DoubledUp", "NotReady", "Phase", "ReadyTime", "Restarts", "Tie", "Uid", "Unassigned"],
@@ -145,9 +132,7 @@ const KNOWN: &[(&str, &[&str])] = &[
 const UNREACHABLE: &[(&str, &str)] = &[
     ("SelectsEverything", "the API server refuses an empty selector"),
     ("SelectingAll", "the API server refuses an empty selector"),
-    ("DeletionRefused", "the API server never refuses a deletion by a controller"),
     ("FailedDelete", "the API server never refuses a deletion by a controller"),
-    ("CreateFailed", "the API server refuses a ReplicaSet only if its name is taken"),
     ("ReplicaSetCreateError", "the API server refuses a ReplicaSet only if its name is taken"),
     ("Tie", "UIDs always differ"),
     ("ExpectationsPending", "a ReplicaSet is not synced while the caches lack its own writes"),

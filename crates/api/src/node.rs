@@ -1,8 +1,10 @@
 //! Nodes (`k8s.io/api/core/v1`), reduced to readiness, taints and cordoning.
 
 use crate::meta::ObjectMeta;
+use crate::pod::PodSpec;
 use crate::time::Time;
 use crate::value::Value;
+use std::cmp::Ordering;
 
 /// Keeps Pods off a node, or evicts them. Models `v1.Taint`.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +42,9 @@ pub struct Node {
     pub taints: Vec<Taint>,
     pub conditions: Vec<NodeCondition>,
 }
+
+/// The key of the NoSchedule taint that a cordoned node gets.
+pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// The kubelet version of every node.
 pub const KUBELET_VERSION: &str = "v1.36.3";
@@ -102,7 +107,22 @@ impl Node {
     }
 }
 
+/// Compares the names of nodes such that node-2 comes before node-10.
+pub fn by_number(a: &str, b: &str) -> Ordering {
+    (a.len(), a).cmp(&(b.len(), b))
+}
+
 impl Taint {
+    /// Returns the first toleration of a Pod that matches this taint. An empty key or effect matches any.
+    pub fn toleration_in<'a>(&self, spec: &'a PodSpec) -> Option<&'a Value> {
+        spec.tolerations().iter().find(|toleration| {
+            let text = |key: &str| toleration.get(key).and_then(Value::as_str).unwrap_or_default();
+            ["", &self.effect].contains(&text("effect"))
+                && ["", &self.key].contains(&text("key"))
+                && (text("operator") == "Exists" || text("value") == self.value)
+        })
+    }
+
     fn to_value(&self) -> Value {
         let mut value = Value::map([("effect", Value::from(self.effect.as_str())), ("key", Value::from(self.key.as_str()))]);
         if !self.value.is_empty() {

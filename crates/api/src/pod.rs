@@ -52,6 +52,10 @@ impl PodSpec {
         &self.containers
     }
 
+    pub fn tolerations(&self) -> &[Value] {
+        self.value.get("tolerations").map(Value::items).unwrap_or_default()
+    }
+
     /// Returns the grace period for deletions that do not set one; 30 by default.
     pub fn termination_grace_period_seconds(&self) -> i64 {
         self.value.get("terminationGracePeriodSeconds").and_then(Value::as_i64).unwrap_or(30)
@@ -220,6 +224,11 @@ impl Pod {
     /// Returns whether the Pod is neither finished nor being deleted. Models `IsPodActive`.
     pub fn is_active(&self) -> bool {
         !matches!(self.status.phase, PodPhase::Succeeded | PodPhase::Failed) && self.metadata.deletion_timestamp.is_none()
+    }
+
+    /// Returns whether no regular container is waiting or has ended.
+    pub fn all_containers_run(&self) -> bool {
+        self.status.container_statuses.iter().all(|status| matches!(status.state, ContainerState::Running { .. }))
     }
 
     /// Converts a decoded and defaulted Pod from a request. Ignores its status, as the API server does for a creation.

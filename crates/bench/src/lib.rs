@@ -1,8 +1,8 @@
 //! The rollout that is measured: creates a Deployment, waits until all Pods are available, and updates its image.
 
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
-use rollscope_cluster::controllers::deployment::util::rollout::deployment_complete;
-use rollscope_cluster::node::{Delay, ImageBehaviour};
+use rollscope_cluster::controllers::deployment::progress;
+use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::Command;
 use rollscope_playground::experiment::Experiment;
@@ -62,7 +62,7 @@ pub fn roll_out(pods: u32, readiness: Readiness) -> u64 {
 
 fn is_complete(cluster: &Cluster) -> bool {
     let d = cluster.store().deployment("default/web").expect("the manifest is valid");
-    deployment_complete(d, &d.status) && d.status.terminating_replicas == Some(0)
+    progress::is_complete(d, &d.status) && d.status.terminating_replicas == Some(0)
 }
 
 fn config(pods: u32, readiness: Readiness) -> ClusterConfig {

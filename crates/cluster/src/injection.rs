@@ -1,7 +1,7 @@
-//! Failures that scenarios and the simulation inject, as data. `node/inject.rs` carries them out.
+//! Failures that scenarios and the simulation inject, as data. `Cluster::inject` carries them out.
 
 use crate::controllers::Controller;
-use crate::node::ImageBehaviour;
+use crate::kubelet::ImageBehaviour;
 use std::time::Duration;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,19 +1,18 @@
-//! A Kubernetes cluster in virtual time: API server, controllers and nodes.
+//! A Kubernetes cluster in virtual time: API server, controllers, scheduler and kubelets.
 //!
 //! A [`cluster::Cluster`] is plain data with one owner. Send it requests, call `step` to let time pass, and clone it to
-//! keep a moment. Start reading at `instant.rs`, which runs everything in order; `controllers/` holds the table of
-//! controllers.
+//! keep a moment. Start reading at `cluster/instant.rs`, which runs the components in order. They know nothing of each other: each
+//! watches changes and writes through its client in `apiserver/clients/`.
 
 pub mod apiserver;
 pub mod cluster;
 pub mod controllers;
-mod events;
-mod fingerprint;
 pub mod injection;
-mod instant;
-pub mod node;
+pub mod kubelet;
 pub mod object;
 pub mod random;
+mod scheduler;
+mod sort;
 pub mod time;
 mod timer_queue;
 pub mod trace;

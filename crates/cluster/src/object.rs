@@ -2,7 +2,7 @@
 
 use rollscope_api::deployment::Deployment;
 use rollscope_api::event::Event;
-use rollscope_api::meta::ObjectMeta;
+use rollscope_api::meta::{ObjectMeta, OwnerReference};
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -171,9 +171,45 @@ impl Object {
     }
 
     pub fn as_pod(&self) -> Option<&Rc<Pod>> {
-        match self {
-            Object::Pod(pod) => Some(pod),
-            _ => None,
-        }
+        Pod::of(self)
     }
 }
+
+/// A kind of object that has a type of its own.
+pub trait Kind: Sized {
+    const RESOURCE: Resource;
+
+    /// Returns `None` if the object is of another kind.
+    fn of(object: &Object) -> Option<&Rc<Self>>;
+    fn into_object(self) -> Object;
+    fn metadata(&self) -> &ObjectMeta;
+
+    /// Returns the reference that makes this object the controller of another.
+    fn as_controller(&self) -> OwnerReference {
+        let (info, ObjectMeta { name, uid, .. }) = (Self::RESOURCE.info(), self.metadata());
+        let (api_version, kind) = (info.api_version().into(), info.kind.into());
+        OwnerReference { api_version, kind, name: name.clone(), uid: *uid, controller: Some(true), block_owner_deletion: Some(true) }
+    }
+}
+
+macro_rules! kinds {
+    ($($kind:ident in $resource:ident),*) => {$(
+        impl Kind for $kind {
+            const RESOURCE: Resource = Resource::$resource;
+
+            fn of(object: &Object) -> Option<&Rc<$kind>> {
+                if let Object::$kind(object) = object { Some(object) } else { None }
+            }
+
+            fn into_object(self) -> Object {
+                Object::$kind(Rc::new(self))
+            }
+
+            fn metadata(&self) -> &ObjectMeta {
+                &self.metadata
+            }
+        }
+    )*};
+}
+
+kinds!(Deployment in Deployments, ReplicaSet in ReplicaSets, Pod in Pods, Node in Nodes, Event in Events);

@@ -38,6 +38,11 @@ impl SimTime {
         Time(ZERO.0 + self.seconds() as i64)
     }
 
+    /// Formats a `metav1.MicroTime`: RFC 3339 with six decimals.
+    pub(crate) fn micro_time(self) -> String {
+        format!("{}.{:06}Z", self.api().to_string().trim_end_matches('Z'), self.nanos() / 1_000)
+    }
+
     /// Converts from an API timestamp. Times before the start become the start.
     pub fn from_api(time: Time) -> SimTime {
         SimTime(u64::try_from(time.since_zero()).unwrap_or(0) * 1_000_000_000)

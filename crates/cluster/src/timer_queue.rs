@@ -26,14 +26,18 @@ impl<T> TimerQueue<T> {
         self.entries.first_key_value().map(|(&(at, ..), _)| at)
     }
 
-    /// Removes the first entry, due or not, and returns it with its place in the order.
-    pub(crate) fn pop(&mut self) -> Option<((SimTime, i64, u64), T)> {
-        self.entries.pop_first()
+    /// Removes the first entry if it is due, and returns it with its place in the order.
+    pub(crate) fn pop_due(&mut self, now: SimTime) -> Option<((SimTime, i64, u64), T)> {
+        self.entries.first_entry().filter(|first| first.key().0 <= now).map(|first| first.remove_entry())
     }
 
-    /// Puts back entries that `pop` removed, in their old places.
+    /// Puts back entries that `pop_due` removed, in their old places.
     pub(crate) fn restore(&mut self, entries: impl IntoIterator<Item = ((SimTime, i64, u64), T)>) {
         self.entries.extend(entries);
+    }
+
+    pub(crate) fn cancel(&mut self, is_cancelled: impl Fn(&T) -> bool) {
+        self.entries.retain(|_, entry| !is_cancelled(entry));
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (SimTime, &T)> {

@@ -44,6 +44,16 @@ pub struct Decision {
     pub rule: Rule,
 }
 
+impl Decision {
+    pub(crate) fn new(object: &Key, rule: Rule) -> Decision {
+        let function = match &rule {
+            Rule::Deployment(decision) => decision.function(),
+            Rule::ReplicaSet(decision) => decision.function(),
+        };
+        Decision { object: object.clone(), function, rule }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum Rule {
     Deployment(DeploymentDecision),

@@ -2,14 +2,15 @@
 
 use super::controllers::*;
 use super::json::text;
-use rollscope_api::deployment::{Deployment, DeploymentCondition, DeploymentStatus};
+use rollscope_api::deployment::{DeploymentCondition, DeploymentStatus, DeploymentStrategy};
 use rollscope_api::meta::Uid;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::{Time, ZERO};
-use rollscope_cluster::controllers::deployment::util::replica_sets::*;
-use rollscope_cluster::controllers::deployment::util::revisions::{REVISION_ANNOTATION, last_revision, max_revision};
-use rollscope_cluster::controllers::deployment::util::{bounds, proportion, rollout};
-use rollscope_cluster::controllers::replica_set::ranking::{Candidate, deletion_cost, sort_for_deletion};
+use rollscope_cluster::controllers::deployment::annotations::revision;
+use rollscope_cluster::controllers::deployment::bounds::{self, Bounds};
+use rollscope_cluster::controllers::deployment::replica_sets::{ReplicaSets, birth};
+use rollscope_cluster::controllers::deployment::{history, progress, rolling, scale, status};
+use rollscope_cluster::controllers::replica_set::ranking::{Candidate, deletion_cost, first_for_deletion};
 use rollscope_cluster::time::SimTime;
 use serde_json::{Value as Json, json};
 use std::rc::Rc;
@@ -34,7 +35,7 @@ pub(super) fn function(name: &str) -> Option<Function> {
 
 fn resolve_fenceposts(input: &Json) -> Json {
     let (surge, unavailable) = (int_or_string(&input["maxSurge"]), int_or_string(&input["maxUnavailable"]));
-    match bounds::resolve_fenceposts(&surge, &unavailable, int(input, "replicas")) {
+    match bounds::resolve(&surge, &unavailable, int(input, "replicas")) {
         Ok((surge, unavailable)) => json!({"error": null, "surge": surge, "unavailable": unavailable}),
         Err(error) => json!({"error": error, "surge": 0, "unavailable": 0}),
     }
@@ -42,15 +43,17 @@ fn resolve_fenceposts(input: &Json) -> Json {
 
 fn bounds_of_deployment(input: &Json) -> Json {
     let d = deployment(input);
-    let (surge, unavailable, available) = (bounds::max_surge(&d), bounds::max_unavailable(&d), bounds::min_available(&d));
+    let Bounds { max_surge, max_unavailable } = Bounds::of(&d.spec);
+    let (surge, unavailable) = (max_surge.resolved, max_unavailable.resolved);
+    let available = if d.spec.strategy == DeploymentStrategy::Recreate { 0 } else { d.spec.replicas.wrapping_sub(unavailable) };
     json!({"maxSurge": surge, "maxUnavailable": unavailable, "minAvailable": available})
 }
 
 fn new_rs_new_replicas(input: &Json) -> Json {
     let sized = |replicas: &Json| replica_set((0, &json!({"replicas": replicas})));
     let old = input["oldRSs"].as_array().into_iter().flatten();
-    let all: Vec<Rc<ReplicaSet>> = old.chain([&input["newRS"]]).map(sized).map(Rc::new).collect();
-    match bounds::new_rs_new_replicas(&deployment(input), &all, int(input, "newRS")) {
+    let replica_sets = ReplicaSets { old: old.map(sized).map(Rc::new).collect(), new: Some(Rc::new(sized(&input["newRS"]))) };
+    match rolling::next_size(&deployment(input), &replica_sets) {
         Ok(size) => json!({"error": null, "replicas": size.to}),
         Err(error) => json!({"error": error, "replicas": 0}),
     }
@@ -59,7 +62,7 @@ fn new_rs_new_replicas(input: &Json) -> Json {
 fn get_replica_set_proportion(input: &Json) -> Json {
     let rs = replica_set((0, &json!({"replicas": input["rsReplicas"], "max": input["maxReplicasAnnotation"]})));
     let (to_add, added) = (int(input, "replicasToAdd"), int(input, "replicasAdded"));
-    json!({"proportion": proportion::get_replica_set_proportion(&rs, &deployment(input), to_add, added)})
+    json!({"proportion": scale::share(&deployment(input), &rs, to_add, to_add.wrapping_sub(added)).proportion})
 }
 
 fn is_saturated_of(input: &Json) -> Json {
@@ -68,27 +71,27 @@ fn is_saturated_of(input: &Json) -> Json {
         "availableReplicas": input["rsAvailableReplicas"],
         "desired": input["desiredReplicasAnnotation"],
     });
-    json!({"saturated": is_saturated(&deployment(input), Some(&replica_set((0, &rs))))})
+    json!({"saturated": scale::is_saturated(&deployment(input), &replica_set((0, &rs)))})
 }
 
 fn replica_counts(input: &Json) -> Json {
-    let list = list(input);
+    let replica_sets = replica_sets(input);
+    let status = status::count(&deployment(input), &replica_sets, ZERO);
     json!({
-        "actual": get_actual_replica_count_for_replica_sets(&list),
-        "available": get_available_replica_count_for_replica_sets(&list),
-        "ready": get_ready_replica_count_for_replica_sets(&list),
-        "replicas": get_replica_count_for_replica_sets(&list),
-        "terminating": get_terminating_replica_count_for_replica_sets(&list),
+        "actual": status.replicas,
+        "available": status.available_replicas,
+        "ready": status.ready_replicas,
+        "replicas": replica_sets.total(|rs| rs.spec.replicas),
+        "terminating": status.terminating_replicas,
     })
 }
 
 fn deployment_complete(input: &Json) -> Json {
-    json!({"complete": rollout::deployment_complete(&deployment(input), &status(&input["newStatus"]))})
+    json!({"complete": progress::is_complete(&deployment(input), &status(&input["newStatus"]))})
 }
 
 fn deployment_progressing(input: &Json) -> Json {
-    let d = Deployment { status: status(&input["oldStatus"]), ..deployment(input) };
-    json!({"progressing": rollout::deployment_progressing(&d, &status(&input["newStatus"]))})
+    json!({"progressing": progress::has_progressed(&status(&input["oldStatus"]), &status(&input["newStatus"]))})
 }
 
 fn deployment_timed_out(input: &Json) -> Json {
@@ -103,34 +106,36 @@ fn deployment_timed_out(input: &Json) -> Json {
     let conditions = Some(&input["condition"]).filter(|value| value.is_object()).map(condition).into_iter().collect();
     let new_status = DeploymentStatus { conditions, ..DeploymentStatus::default() };
     let now = SimTime::from_millis(input["nowMilliseconds"].as_u64().unwrap_or_default());
-    json!({"timedOut": rollout::deployment_timed_out(&deployment(input), &new_status, now)})
+    json!({"timedOut": progress::has_timed_out(&deployment(input), &new_status, now)})
 }
 
 fn find_replica_sets(input: &Json) -> Json {
     let list = list(input);
     let mut d = deployment(input);
     d.spec.template = template(text(input, "templateImage"));
-    let new = find_new_replica_set(&d, &list);
-    let replica_sets = ReplicaSets { old: find_old_replica_sets(new.as_deref(), &list), new };
-    let sorted = |sort: &dyn Fn(&mut Vec<Rc<ReplicaSet>>)| {
-        let mut list = list.clone();
-        sort(&mut list);
-        json!(names(&list))
+    let replica_sets = ReplicaSets::new(&d, list.clone());
+    let all: Vec<&Rc<ReplicaSet>> = list.iter().collect();
+    let by_size = |to_add: i32| {
+        let mut sorted = all.clone();
+        scale::sort_by_size(&mut sorted, to_add);
+        names(sorted)
     };
+    let mut by_creation = all.clone();
+    by_creation.sort_by_key(|&rs| birth(rs));
+    let [max_revision, last_revision] = history::highest_revisions(list.iter());
     let mut output = json!({
-        "new": replica_sets.new_name(),
+        "new": names(&replica_sets.new).first(),
         "old": names(&replica_sets.old),
-        "oldWithPods": names(&filter_active_replica_sets(&replica_sets.old)),
-        "activeOrLatest": find_active_or_latest(&replica_sets).map(|rs| rs.metadata.name.to_string()),
-        "maxRevision": max_revision(&list),
-        "lastRevision": last_revision(&list),
-        "byCreation": sorted(&|list| list.sort_by(|a, b| by_creation_timestamp(a, b))),
-        "bySizeOlder": sorted(&|list| list.sort_by(|a, b| by_size_older(a, b))),
-        "bySizeNewer": sorted(&|list| list.sort_by(|a, b| by_size_newer(a, b))),
+        "oldWithPods": names(replica_sets.active_old()),
+        "activeOrLatest": names(scale::only_one_to_scale(&replica_sets)).first(),
+        "maxRevision": max_revision,
+        "lastRevision": last_revision,
+        "byCreation": names(by_creation),
+        "bySizeOlder": by_size(-1),
+        "bySizeNewer": by_size(1),
     });
-    let is_number = |rs: &Rc<ReplicaSet>| rs.metadata.annotation(REVISION_ANNOTATION).is_none_or(|text| text.parse::<i64>().is_ok());
-    if list.iter().all(is_number) {
-        output["byRevision"] = sorted(&|list| sort_by_revision(list));
+    if list.iter().all(|rs| revision(rs).is_some()) {
+        output["byRevision"] = json!(names(history::lowest_revisions(&all, usize::MAX)));
     }
     output
 }
@@ -140,8 +145,7 @@ const SECOND: i64 = 1_000_000_000;
 fn active_pods_with_ranks(input: &Json) -> Json {
     let now = SimTime::from_millis(input["now"].as_u64().unwrap_or_default().saturating_mul(1000));
     let pods = input["pods"].as_array().into_iter().flatten();
-    let mut order: Vec<Candidate> = pods.clone().map(candidate).collect();
-    sort_for_deletion(&mut order, usize::MAX, now);
+    let order = first_for_deletion(&pods.clone().map(candidate).collect::<Vec<_>>(), usize::MAX, now);
     let name = |sorted: &Candidate| pods.clone().find(|pod| candidate(pod) == *sorted).map(|pod| text(pod, "name"));
     json!({"order": order.iter().map(name).collect::<Vec<_>>()})
 }

@@ -8,10 +8,11 @@ use rollscope_api::pod::{PodSpec, PodTemplateSpec};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::{Time, ZERO};
 use rollscope_api::value::Value;
-use rollscope_cluster::controllers::deployment::scale::{Resize, scaled_replica_set};
-use rollscope_cluster::controllers::deployment::util::annotations::{DESIRED_REPLICAS_ANNOTATION, MAX_REPLICAS_ANNOTATION};
-use rollscope_cluster::controllers::deployment::util::replica_sets::ReplicaSets;
-use rollscope_cluster::controllers::deployment::util::revisions::REVISION_ANNOTATION;
+use rollscope_cluster::controllers::deployment::annotations::{
+    self, DESIRED_REPLICAS_ANNOTATION, MAX_REPLICAS_ANNOTATION, REVISION_ANNOTATION,
+};
+use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
+use rollscope_cluster::controllers::deployment::replica_sets::{ReplicaSets, birth};
 use serde_json::{Value as Json, json};
 use std::rc::Rc;
 
@@ -90,17 +91,23 @@ pub(super) fn list(input: &Json) -> Vec<Rc<ReplicaSet>> {
 /// Converts the ReplicaSets of an input. One of them may be marked as the new one.
 pub(super) fn replica_sets(input: &Json) -> ReplicaSets {
     let is_new = |i: usize| input["replicaSets"][i]["new"] == true;
-    let (new, old): (Vec<_>, Vec<_>) = list(input).into_iter().enumerate().partition(|&(i, _)| is_new(i));
+    let (new, mut old): (Vec<_>, Vec<_>) = list(input).into_iter().enumerate().partition(|&(i, _)| is_new(i));
+    old.sort_by(|(_, a), (_, b)| birth(a).cmp(&birth(b)));
     ReplicaSets { new: new.into_iter().next().map(|(_, rs)| rs), old: old.into_iter().map(|(_, rs)| rs).collect() }
 }
 
-pub(super) fn names(list: &[Rc<ReplicaSet>]) -> Vec<&str> {
-    list.iter().map(|rs| rs.metadata.name.as_str()).collect()
+pub(super) fn names<'a>(list: impl IntoIterator<Item = &'a Rc<ReplicaSet>>) -> Vec<&'a str> {
+    list.into_iter().map(|rs| rs.metadata.name.as_str()).collect()
 }
 
-/// Returns the updates that resize ReplicaSets, in the format of `steps` in the vectors.
-pub(super) fn steps(resizes: &[Resize], d: &Deployment, force_update: bool) -> Vec<Json> {
-    let updates = resizes.iter().filter_map(|resize| scaled_replica_set(&resize.replica_set, resize.to, d, force_update));
+/// Returns the updates that decisions call for, in the format of `steps` in the vectors.
+pub(super) fn steps(decisions: &[DeploymentDecision], d: &Deployment, replica_sets: &ReplicaSets) -> Vec<Json> {
+    let updates = decisions.iter().flat_map(|decision| {
+        decision
+            .size_changes()
+            .into_iter()
+            .filter_map(|size| annotations::resized(d, replica_sets.named(&size.replica_set), size.to, decision))
+    });
     let step = |rs: ReplicaSet| {
         let annotation = |key: &str| rs.metadata.annotation(key);
         let (desired, max) = (annotation(DESIRED_REPLICAS_ANNOTATION), annotation(MAX_REPLICAS_ANNOTATION));

@@ -4,12 +4,9 @@ use super::controllers::*;
 use super::json::text;
 use rollscope_api::deployment::DeploymentCondition;
 use rollscope_api::time::ZERO;
-use rollscope_cluster::controllers::deployment::scale::{Resize, plan_scale, scaled_replica_set};
-use rollscope_cluster::controllers::deployment::util::annotations;
-use rollscope_cluster::controllers::deployment::util::replica_sets::filter_active_replica_sets;
-use rollscope_cluster::controllers::deployment::{rolling, sync};
+use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
+use rollscope_cluster::controllers::deployment::{annotations, history, rolling, scale, status};
 use serde_json::{Value as Json, json};
-use std::rc::Rc;
 
 /// Returns the function that recomputes the vectors of this name in `scaling.jsonl`.
 pub(super) fn function(name: &str) -> Option<Function> {
@@ -25,22 +22,21 @@ pub(super) fn function(name: &str) -> Option<Function> {
 }
 
 fn scale(input: &Json) -> Json {
-    let d = deployment(input);
-    let plan = plan_scale(&d, &replica_sets(input));
-    json!({"error": null, "steps": steps(&plan.resizes, &d, plan.force_update)})
+    let (d, replica_sets) = (deployment(input), replica_sets(input));
+    json!({"error": null, "steps": steps(scale::next_step(&d, &replica_sets).as_slice(), &d, &replica_sets)})
 }
 
 fn set_new_replica_set_annotations(input: &Json) -> Json {
-    let mut rs = replica_set((0, &Json::Null));
-    rs.metadata.annotations = labels(&input["replicaSetAnnotations"]);
+    let (d, mut metadata) = (deployment(input), replica_set((0, &Json::Null)).metadata);
+    metadata.annotations = labels(&input["replicaSetAnnotations"]);
     let limit = int(input, "revisionHistoryLimitInChars") as usize;
-    let exists = input["exists"] == true;
-    let changed = annotations::set_new_replica_set_annotations(&deployment(input), &mut rs, text(input, "newRevision"), exists, limit);
-    json!({"changed": changed, "replicaSetAnnotations": *rs.metadata.annotations})
+    let promoted = annotations::promote(&d, &mut metadata, text(input, "newRevision").parse().ok(), limit);
+    let changed = promoted.is_some_and(|promoted| promoted | (input["exists"] != true && annotations::note_sizes(&d, &mut metadata)));
+    json!({"changed": changed, "replicaSetAnnotations": *metadata.annotations})
 }
 
 fn calculate_status(input: &Json) -> Json {
-    let status = sync::calculate_status(&replica_sets(input), &deployment(input), ZERO);
+    let status = status::count(&deployment(input), &replica_sets(input), ZERO);
     let condition = |c: &DeploymentCondition| json!({"message": &*c.message, "reason": &*c.reason, "status": &*c.status, "type": &*c.kind});
     json!({
         "observedGeneration": status.observed_generation,
@@ -56,17 +52,19 @@ fn calculate_status(input: &Json) -> Json {
 }
 
 fn cleanup_deployment(input: &Json) -> Json {
-    let deleted = sync::plan_cleanup(&replica_sets(input).old, &deployment(input)).map(|(names, _)| names).unwrap_or_default();
+    let deleted = match history::clean_up(&deployment(input), &replica_sets(input)) {
+        Some(DeploymentDecision::HistoryCleanedUp { deleted, .. }) => deleted,
+        _ => Vec::new(),
+    };
     let steps: Vec<Json> = deleted.iter().map(|name| json!({"verb": "delete", "name": name.as_str()})).collect();
     json!({"error": null, "steps": steps})
 }
 
 fn reconcile_new_replica_set(input: &Json) -> Json {
     let (d, replica_sets) = (deployment(input), replica_sets(input));
-    let Some(replica_set) = replica_sets.new.clone() else { return Json::Null };
-    match rolling::plan_new_replica_set(&replica_sets.all(), &replica_set, &d) {
-        Ok((to, _)) => {
-            let steps = steps(&[Resize { replica_set, to }], &d, false);
+    match rolling::grow_new(&d, &replica_sets) {
+        Ok(decision) => {
+            let steps = steps(decision.as_slice(), &d, &replica_sets);
             json!({"error": null, "scaled": !steps.is_empty(), "steps": steps})
         }
         Err(error) => json!({"error": error, "scaled": false, "steps": []}),
@@ -75,23 +73,8 @@ fn reconcile_new_replica_set(input: &Json) -> Json {
 
 fn reconcile_old_replica_sets(input: &Json) -> Json {
     let (d, replica_sets) = (deployment(input), replica_sets(input));
-    let Some(new) = replica_sets.new.clone() else { return Json::Null };
-    let mut old = filter_active_replica_sets(&replica_sets.old);
-    let nothing = json!({"error": null, "scaled": false, "steps": []});
-    let sum = rolling::scale_down_sum(&replica_sets.all(), &new, &d);
-    if old.is_empty() || sum.max_scaled_down <= 0 {
-        return nothing;
-    }
-    let (unhealthy, error) = rolling::plan_cleanup_unhealthy_replicas(&mut old, sum.max_scaled_down);
-    let mut all_steps = steps(&unhealthy, &d, false);
-    if error.is_some() {
-        return json!({"error": null, "scaled": false, "steps": all_steps});
-    }
-    for Resize { replica_set, to } in unhealthy {
-        let at = old.iter_mut().find(|rs| rs.metadata.uid == replica_set.metadata.uid).expect("only old ReplicaSets are cleaned up");
-        *at = scaled_replica_set(&replica_set, to, &d, false).map_or(replica_set, Rc::new);
-    }
-    let (scaled_down, _) = rolling::plan_scale_down_for_rolling_update(&mut old, &new, &d);
-    all_steps.extend(steps(&scaled_down, &d, false));
-    json!({"error": null, "scaled": !all_steps.is_empty(), "steps": all_steps})
+    let decisions = rolling::shrink_old(&d, &replica_sets);
+    let gave_up = matches!(decisions[..], [DeploymentDecision::OldReplicaSetsCleanedUp { error: Some(_), .. }]);
+    let steps = steps(&decisions, &d, &replica_sets);
+    json!({"error": null, "scaled": !gave_up && !steps.is_empty(), "steps": steps})
 }

@@ -6,7 +6,7 @@ use crate::images::{ImageSource, injection, set_image};
 use crate::manifest::{Manifest, ManifestObject};
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::node::ImageBehaviour;
+use rollscope_cluster::kubelet::ImageBehaviour;
 use rollscope_cluster::object::Resource;
 use rollscope_kubectl::Process;
 use std::collections::BTreeSet;
@@ -46,7 +46,7 @@ impl Experiment {
         let containers = manifest.objects().iter().filter_map(|object| object.main_container(main));
         let suggested = containers.filter_map(|container| match self.branch().image_behaviour(container) {
             (behaviour, ImageSource::Probe(_) | ImageSource::Version(_))
-                if behaviour != self.branch().cluster().image_behaviour(&container.image) =>
+                if behaviour != self.branch().cluster().kubelets().image_behaviour(&container.image) =>
             {
                 Some((container.image.clone(), behaviour))
             }

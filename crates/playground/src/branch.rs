@@ -11,7 +11,7 @@ use crate::series::Sample;
 use crate::simulation::{Done, Simulation};
 use rollscope_api::meta::Uid;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
-use rollscope_cluster::node::ImageBehaviour;
+use rollscope_cluster::kubelet::ImageBehaviour;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
 use std::rc::Rc;

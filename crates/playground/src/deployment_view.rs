@@ -22,7 +22,7 @@ use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::controllers::deployment::util::replica_sets::find_new_replica_set;
+use rollscope_cluster::controllers::deployment::replica_sets::find_new_replica_set;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::Step;

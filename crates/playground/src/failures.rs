@@ -10,8 +10,8 @@ use crate::manifest::Manifest;
 use crate::scenario::{behaviour_text, parse_injection, quoted};
 use rollscope_api::labels::{Selector, label_selector_as_selector};
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::controllers::deployment::util::replica_sets::POD_TEMPLATE_HASH;
-use rollscope_cluster::node::{Delay, ImageBehaviour};
+use rollscope_cluster::controllers::deployment::replica_sets::POD_TEMPLATE_HASH;
+use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_cluster::object::{Object, Resource};
 use std::time::Duration;
 
@@ -140,10 +140,11 @@ impl Experiment {
 /// Returns all active failures that can be ended. Checks only the given images.
 pub fn in_force(branch: &Branch, images: &[String]) -> Vec<Failure> {
     let cluster = branch.cluster();
-    let image =
-        |name: &String| Some(Failure::Image(name.clone(), image_failure(&cluster.image_behaviour(name), &known_behaviour(branch, name))?));
+    let image = |name: &String| {
+        Some(Failure::Image(name.clone(), image_failure(&cluster.kubelets().image_behaviour(name), &known_behaviour(branch, name))?))
+    };
     let mut failures: Vec<Failure> = images.iter().filter_map(image).collect();
-    let down = cluster.node_names().into_iter().filter(|name| cluster.is_node_down(name));
+    let down = cluster.kubelets().node_names().into_iter().filter(|name| cluster.kubelets().is_down(name));
     failures.extend(unready_pods(branch));
     failures.extend(down.map(Failure::NodeDown));
     let cordoned = cluster.store().nodes().filter(|node| node.unschedulable).map(|node| node.metadata.name.to_string());
@@ -175,7 +176,7 @@ fn unready_pods(branch: &Branch) -> Vec<Failure> {
         }
     }
     let failure = |(namespace, selector): (&str, &Selector)| {
-        let count = Some(branch.cluster().pods_made_unready(namespace, selector)).filter(|&count| count > 0)?;
+        let count = Some(branch.cluster().kubelets().pods_made_unready(namespace, selector)).filter(|&count| count > 0)?;
         let pods = ChosenPods { namespace: namespace.to_string(), selector: selector.to_string(), count: Some(count) };
         Some(Failure::Pods(pods, PodFailure::Unready))
     };

@@ -7,7 +7,7 @@ use crate::simulation::Simulation;
 use ecow::EcoString;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::controllers::Controller;
-use rollscope_cluster::node::ImageBehaviour;
+use rollscope_cluster::kubelet::ImageBehaviour;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Step, StepKind};
 use std::rc::Rc;

@@ -8,7 +8,7 @@ use crate::failures::known_behaviour;
 use crate::manifest::{Manifest, ManifestContainer, ProbeKind};
 use crate::scenario::{behaviour_text, parse_injection, quoted};
 use rollscope_cluster::injection::Injection;
-use rollscope_cluster::node::{Delay, ImageBehaviour};
+use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_kubectl::{arguments, command_first};
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ pub enum ImageSource {
 impl Branch {
     /// Returns how a container will behave if its Pod starts now.
     pub fn image_behaviour(&self, container: &ManifestContainer) -> (ImageBehaviour, ImageSource) {
-        let present = self.cluster().image_behaviour(&container.image);
+        let present = self.cluster().kubelets().image_behaviour(&container.image);
         let suggested = container.start_up.map(|start_up| {
             let terminate = ImageBehaviour::default().terminate;
             (image_that_starts(start_up.ready, start_up.ready, terminate), ImageSource::Probe(start_up.from))
@@ -58,7 +58,7 @@ impl Branch {
 
     /// Returns whether nothing is known about an image: the experiment does not describe it, and no Pod has had it.
     pub(crate) fn is_new(&self, image: &str) -> bool {
-        !self.describes(image) && !self.cluster().has_had_pods_of(image)
+        !self.describes(image) && !self.cluster().kubelets().has_had_pods_of(image)
     }
 
     /// Returns the version after an image that nothing is known about yet: `web:v4` after `web:v3`.
@@ -130,7 +130,7 @@ impl Experiment {
     /// If no Pod has had the image yet, the cluster has it from the start. Otherwise this is a change at the present time.
     pub fn describe_image(&mut self, image: &str, behaviour: ImageBehaviour) {
         self.begin_change(None);
-        if !self.branch().cluster().has_had_pods_of(image) && !self.branch().has_changed(image) {
+        if !self.branch().cluster().kubelets().has_had_pods_of(image) && !self.branch().has_changed(image) {
             self.branch_mut().describe_image(image, behaviour);
         } else {
             self.apply(injection(image, &behaviour));

@@ -13,7 +13,7 @@ use rollscope_api::decode::type_meta;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::value::{Position, Value};
 use rollscope_api::yaml;
-use rollscope_cluster::node::MainContainer;
+use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::object::Resource;
 use rollscope_kubectl::kinds::canonical_kind;
 use std::time::Duration;

@@ -5,8 +5,8 @@ use rollscope_api::meta::ObjectMeta;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::controllers::deployment::util::revisions::{REVISION_ANNOTATION, REVISION_HISTORY_ANNOTATION};
-use rollscope_cluster::controllers::deployment::util::rollout::deployment_complete;
+use rollscope_cluster::controllers::deployment::annotations::{REVISION_ANNOTATION, REVISION_HISTORY_ANNOTATION};
+use rollscope_cluster::controllers::deployment::progress;
 use rollscope_cluster::object::{Object, Resource};
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ const HUES: u32 = 5;
 
 /// Returns whether the rollout is complete, judging by the stored status. Models `DeploymentComplete`.
 pub(crate) fn is_complete(d: &Deployment) -> bool {
-    deployment_complete(d, &d.status)
+    progress::is_complete(d, &d.status)
 }
 
 /// Returns whether a Deployment is still creating its first Pods, so that missing ones are no outage.

@@ -23,7 +23,7 @@ pub use crate::rollout::version;
 pub use crate::scenario::Subject;
 pub use detail::{Detail, OriginView, Turn, detail};
 pub use objects::{ObjectView, object_yaml, objects};
-pub use rollscope_cluster::node::{Delay, ImageBehaviour};
+pub use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};
 

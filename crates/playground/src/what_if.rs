@@ -14,7 +14,7 @@ use rollscope_api::pod::Pod;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::injection::Injection;
-use rollscope_cluster::node::MainContainer;
+use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::object::Object;
 use rollscope_cluster::time::SimTime;
 use std::collections::{BTreeMap, VecDeque};

@@ -3,8 +3,8 @@
 //! Models `Store.Delete` and the part of `Store.Update` that completes a deletion (k8s.io/apiserver/pkg/registry/generic),
 //! `rest.BeforeDelete` and `podStrategy.CheckGracefulDelete`. Only Pods have a grace period.
 
+use super::ApiServer;
 use super::request::{DeleteOptions, Propagation};
-use crate::cluster::Cluster;
 use crate::object::{Object, Resource};
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::ObjectMeta;
@@ -27,10 +27,10 @@ pub(crate) enum Deletion {
 
 /// Deletes an object, or sets its deletionTimestamp if it has a grace period or finalizers. Fails with NotFound, or with
 /// Conflict if the UID does not match. Models `Store.Delete`.
-pub(crate) fn delete_object(cluster: &mut Cluster, resource: Resource, key: &str, options: &DeleteOptions) -> Result<Deletion, ApiError> {
+pub(crate) fn delete_object(server: &mut ApiServer, resource: Resource, key: &str, options: &DeleteOptions) -> Result<Deletion, ApiError> {
     let info = resource.info();
     let name = key.rsplit('/').next().unwrap_or(key);
-    let old = cluster.store().get(resource, key).cloned().ok_or_else(|| ApiError::not_found(&info.group_resource(), name))?;
+    let old = server.store().get(resource, key).cloned().ok_or_else(|| ApiError::not_found(&info.group_resource(), name))?;
     let found = old.metadata().uid;
     if let Some(uid) = options.uid.filter(|uid| *uid != found) {
         let message = format!(
@@ -39,7 +39,7 @@ pub(crate) fn delete_object(cluster: &mut Cluster, resource: Resource, key: &str
         );
         return Err(ApiError::conflict_because(&info.group_kind(), name, &message));
     }
-    let now = cluster.now().api();
+    let now = server.now().api();
     let mut new = old.clone();
     let grace = match before_delete(&mut new, options.grace_period_seconds, now) {
         BeforeDelete::AlreadyDeleting => return Ok(Deletion::Pending(old)),
@@ -56,24 +56,24 @@ pub(crate) fn delete_object(cluster: &mut Cluster, resource: Resource, key: &str
         return Ok(if stays { Deletion::Pending(new) } else { Deletion::Gone(new) });
     }
     // A grace period of zero is written before the object is deleted, so watches show both changes.
-    let last = if kept || grace.is_some() { cluster.replace_object(resource, &old, new) } else { old.clone() };
+    let last = if kept || grace.is_some() { server.replace_object(resource, &old, new) } else { old.clone() };
     if stays {
         return Ok(Deletion::Pending(last));
     }
-    let change = cluster.commit(resource, old.metadata().key(), None);
-    Ok(Deletion::Gone(change.old.unwrap_or(last)))
+    let change = server.commit(resource, old.metadata().key(), None);
+    Ok(Deletion::Gone(change.old.clone().unwrap_or(last)))
 }
 
 /// Removes a finalizer, and deletes the object if it was only waiting for that. Models `Store.Update` with
 /// `ShouldDeleteDuringUpdate`.
-pub(crate) fn remove_finalizer(cluster: &mut Cluster, resource: Resource, key: &str, finalizer: &str) {
-    let Some(old) = cluster.store().get(resource, key).cloned() else { return };
+pub(crate) fn remove_finalizer(server: &mut ApiServer, resource: Resource, key: &str, finalizer: &str) {
+    let Some(old) = server.store().get(resource, key).cloned() else { return };
     let mut new = old.clone();
     new.metadata_mut().finalizers.retain(|other| other != finalizer);
     if should_delete_during_update(new.metadata(), old.metadata()) {
-        cluster.commit(resource, old.metadata().key(), None);
+        server.commit(resource, old.metadata().key(), None);
     } else {
-        cluster.replace_object(resource, &old, new);
+        server.replace_object(resource, &old, new);
     }
 }
 

@@ -1,23 +1,113 @@
 //! The API server, the only writer of objects.
 //!
-//! Controllers call it through `client.rs`, kubectl through `request.rs`. A request is decoded and completed with defaults
-//! (`body.rs`), admitted and validated (`write.rs`), and stored (`commit.rs`). Then new Pods are bound to nodes, and the change
-//! is delivered to the controllers' caches.
+//! Components of the cluster call it through `clients/`, kubectl through `request.rs`. A request is decoded and completed with defaults
+//! (`body.rs`), admitted and validated (`write.rs`), and stored. The change is added to a log, which components read through a [`Watch`].
 
 mod admission;
 mod body;
-pub(crate) mod client;
-mod commit;
+pub(crate) mod clients;
 pub(crate) mod deletion;
+mod events;
 mod namespaces;
 pub mod patch;
 pub(crate) mod pods;
 mod quota;
 pub mod request;
-mod scale;
+pub(crate) mod scale;
 pub mod store;
 #[cfg(test)]
 mod tests;
 mod unstructured;
 mod validation;
-mod write;
+pub(crate) mod write;
+
+use crate::object::{Kind, Object, Resource};
+use crate::time::SimTime;
+use events::EventNames;
+use pods::PreparedSpecs;
+use std::rc::Rc;
+use store::{Change, Key, Store};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ApiServer {
+    now: SimTime,
+    store: Store,
+    /// The latest changes, one for each resource version.
+    log: Vec<Change>,
+    pods_named: u64,
+    pod_specs: PreparedSpecs,
+    event_names: EventNames,
+}
+
+/// A position in the log of changes: the resource version of the last one that was read.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Watch(u64);
+
+impl ApiServer {
+    pub(crate) fn now(&self) -> SimTime {
+        self.now
+    }
+
+    pub(crate) fn advance_to(&mut self, time: SimTime) {
+        self.now = self.now.max(time);
+    }
+
+    pub(crate) fn store(&self) -> &Store {
+        &self.store
+    }
+
+    pub(crate) fn generated_pod_names(&self) -> u64 {
+        self.pods_named
+    }
+
+    /// Starts a watch for the changes from now on.
+    pub(crate) fn watch(&self) -> Watch {
+        Watch(self.store.resource_version())
+    }
+
+    /// Returns the changes that a watch has not read yet, and moves it past them.
+    pub(crate) fn read(&self, watch: &mut Watch) -> &[Change] {
+        let unread = self.store.resource_version() - std::mem::replace(watch, self.watch()).0;
+        &self.log[self.log.len() - unread as usize..]
+    }
+
+    /// Empties the log. All watches must have read it.
+    pub(crate) fn take_log(&mut self) -> Vec<Change> {
+        std::mem::take(&mut self.log)
+    }
+
+    /// Creates or updates an object, or deletes it if `new` is `None`. Every write ends here.
+    fn commit(&mut self, resource: Resource, key: Key, new: Option<Object>) -> &Change {
+        self.log.push(self.store.commit(resource, key, new));
+        &self.log[self.log.len() - 1]
+    }
+
+    /// Stores an object that needs neither defaults nor validation. Returns it as it is stored.
+    fn save<T: Kind>(&mut self, object: T) -> &Rc<T> {
+        let change = self.commit(T::RESOURCE, object.metadata().key(), Some(object.into_object()));
+        change.of().1.expect("an object of this kind was written")
+    }
+
+    /// Changes an object, if it exists. Writes nothing if it stays the same.
+    fn change<T: Kind + Clone + PartialEq>(&mut self, key: &str, change: impl FnOnce(&mut T)) {
+        let Some(old) = self.store.find::<T>(key) else { return };
+        let mut new = T::clone(old);
+        change(&mut new);
+        if new != **old {
+            self.save(new);
+        }
+    }
+
+    /// Creates an object that needs neither defaults nor validation. Returns its key.
+    fn create_object(&mut self, resource: Resource, new: Object) -> Key {
+        self.commit(resource, new.metadata().key(), Some(new)).key().clone()
+    }
+
+    /// Replaces an object, unless nothing changes. Returns it as it is stored.
+    fn replace_object(&mut self, resource: Resource, old: &Object, new: Object) -> Object {
+        if new == *old {
+            return new;
+        }
+        self.commit(resource, old.metadata().key(), Some(new)).new.clone().expect("an object was written")
+    }
+}

@@ -3,16 +3,16 @@
 //! Models the registry of Namespaces (pkg/registry/core/namespace). Leaves out the controller that empties and finalizes a
 //! deleted namespace, so it stays in phase Terminating.
 
+use super::ApiServer;
 use super::request::{DeleteOptions, Deleted};
 use super::write::Target;
-use crate::cluster::Cluster;
 use crate::object::{Object, Resource, Unstructured};
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::value::Value;
 use std::rc::Rc;
 
-impl Cluster {
+impl ApiServer {
     /// Creates `default` and `kube-system`, and `kube-node-lease` if nodes can fail.
     pub(crate) fn create_namespaces(&mut self, nodes_fail: bool) {
         for name in ["default", "kube-system"].into_iter().chain(nodes_fail.then_some("kube-node-lease")) {
@@ -29,7 +29,7 @@ impl Cluster {
     }
 
     /// Marks a namespace as being deleted. Fails with NotFound or Conflict. Models `REST.Delete`.
-    pub(super) fn delete_namespace(&mut self, target: Target<'_>, options: &DeleteOptions) -> Result<Deleted, ApiError> {
+    pub(crate) fn delete_namespace(&mut self, target: Target<'_>, options: &DeleteOptions) -> Result<Deleted, ApiError> {
         let missing = || ApiError::not_found("namespaces", target.name);
         let old = self.store().get(Resource::Namespaces, target.name).cloned().ok_or_else(missing)?;
         let found = old.metadata().uid;

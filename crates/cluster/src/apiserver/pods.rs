@@ -1,13 +1,12 @@
-//! Creation, binding, status, deletion and eviction of Pods.
+//! Creation, deletion and eviction of Pods.
 //!
 //! Models the registry of Pods (pkg/registry/core/pod), `Store.Create` (k8s.io/apiserver/pkg/registry) and the admission
 //! plugin DefaultTolerationSeconds. Leaves out disruption budgets.
 
+use super::ApiServer;
 use super::deletion::delete_object;
 use super::quota;
 use super::request::DeleteOptions;
-use crate::cluster::Cluster;
-use crate::controllers::{Controller, SyncError};
 use crate::object::{Object, Resource};
 use ecow::EcoString;
 use rollscope_api::defaults;
@@ -59,92 +58,52 @@ impl PreparedSpecs {
     }
 }
 
-impl Cluster {
-    /// Fails as [`create_pod_object`] does.
-    pub(crate) fn create_pod(&mut self, by: Controller, pod: &Pod) -> Result<Rc<Pod>, SyncError> {
-        self.begin_write(by)?;
-        Ok(create_pod_object(self, pod)?)
-    }
-
-    /// Deletes a Pod after the grace period in its spec. Fails with NotFound.
-    pub(crate) fn delete_pod(&mut self, by: Controller, key: &str) -> Result<(), SyncError> {
-        self.begin_write(by)?;
-        delete_object(self, Resource::Pods, key, &DeleteOptions::default())?;
-        Ok(())
-    }
-
-    /// Binds a Pod to a node. Models `BindingREST.assignPod`.
-    pub(crate) fn assign_pod(&mut self, stored: &Pod, node: EcoString) {
-        let mut pod = stored.clone();
-        pod.node_name = node;
-        pod.status.conditions.push(PodCondition {
-            kind: "PodScheduled",
-            status: true,
-            observed_generation: 0,
-            last_transition_time: Some(self.now.api()),
-            reason: "",
-            message: EcoString::new(),
-        });
-        self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Rc::new(pod))));
-    }
-
-    /// Updates a Pod's status as its kubelet does, unless nothing changes.
-    pub(crate) fn patch_pod_status(&mut self, stored: &Pod, change: impl FnOnce(&mut Pod)) {
-        let mut new = stored.clone();
-        new.status.observed_generation = new.metadata.generation;
-        change(&mut new);
-        if new.status != stored.status {
-            self.commit(Resource::Pods, stored.metadata.key(), Some(Object::Pod(Rc::new(new))));
-        }
-    }
-}
-
 /// Admits and stores a Pod. Fails with NotFound, Invalid, AlreadyExists, or Forbidden if a quota is exceeded. Models
 /// `Store.createWithGenerateNameRetry`.
-pub(crate) fn create_pod_object(cluster: &mut Cluster, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
+pub(crate) fn create_pod_object(server: &mut ApiServer, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
     let attempts = if pod.metadata.name.is_empty() { NAME_ATTEMPTS } else { 1 };
     for _ in 1..attempts {
-        match try_to_create(cluster, pod) {
+        match try_to_create(server, pod) {
             Err(error) if error.is_already_exists() => {}
             done => return done,
         }
     }
-    try_to_create(cluster, pod)
+    try_to_create(server, pod)
 }
 
-fn try_to_create(cluster: &mut Cluster, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
-    let pod = admit_pod(cluster, pod.clone())?;
+fn try_to_create(server: &mut ApiServer, pod: &Pod) -> Result<Rc<Pod>, ApiError> {
+    let pod = admit_pod(server, pod.clone())?;
     let key = pod.metadata.key();
-    if cluster.store().pod(&key).is_some() {
+    if server.store().pod(&key).is_some() {
         return Err(ApiError::already_exists("pods", &pod.metadata.name));
     }
-    let change = cluster.commit(Resource::Pods, key, Some(Object::Pod(Rc::new(pod))));
+    let change = server.commit(Resource::Pods, key, Some(Object::Pod(Rc::new(pod))));
     let stored = change.new.as_ref().and_then(Object::as_pod).expect("a Pod was written");
     Ok(stored.clone())
 }
 
 /// Sets the fields that the server controls, and checks namespace, spec and quotas. Fails with NotFound, Invalid or
 /// Forbidden. Models admission and `rest.BeforeCreate`.
-pub(crate) fn admit_pod(cluster: &mut Cluster, mut pod: Pod) -> Result<Pod, ApiError> {
+pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, ApiError> {
     let namespace = pod.metadata.namespace.clone();
-    if cluster.store().get(Resource::Namespaces, &namespace).is_none() {
+    if server.store().get(Resource::Namespaces, &namespace).is_none() {
         return Err(ApiError::not_found("namespaces", &namespace));
     }
-    let prepared = cluster.pod_specs.prepare(&pod.spec);
+    let prepared = server.pod_specs.prepare(&pod.spec);
     pod.spec = prepared.spec.clone();
     if pod.metadata.name.is_empty() {
-        pod.metadata.name = generate_name(&pod.metadata.generate_name, cluster.pods_named);
-        cluster.pods_named += 1;
+        pod.metadata.name = generate_name(&pod.metadata.generate_name, server.pods_named);
+        server.pods_named += 1;
     }
     if !prepared.errors.is_empty() {
         return Err(ApiError::invalid("Pod", &pod.metadata.name, prepared.errors.clone()));
     }
-    cluster.now().stamp_creation(&mut pod.metadata);
+    server.now().stamp_creation(&mut pod.metadata);
     pod.metadata.deletion_timestamp = None;
     pod.metadata.deletion_grace_period_seconds = None;
     pod.metadata.generation = 1;
     pod.status = PodStatus::default();
-    quota::admit_pod(cluster.store(), &pod)?;
+    quota::admit_pod(server.store(), &pod)?;
     Ok(pod)
 }
 
@@ -185,20 +144,15 @@ fn with_default_tolerations(mut spec: Value) -> Value {
 
 /// Deletes a Pod as users do: after the given grace period, or after that in its spec. Does nothing if the Pod no longer
 /// exists.
-pub(crate) fn begin_pod_deletion(cluster: &mut Cluster, key: &str, grace_period_seconds: Option<i64>) {
+pub(crate) fn begin_pod_deletion(server: &mut ApiServer, key: &str, grace_period_seconds: Option<i64>) {
     // The only possible error is NotFound.
-    let _ = delete_object(cluster, Resource::Pods, key, &DeleteOptions { grace_period_seconds, ..DeleteOptions::default() });
-}
-
-/// Deletes a Pod whose containers have ended. Only finalizers can keep it. Models the kubelet's final deletion.
-pub(crate) fn remove_pod(cluster: &mut Cluster, key: &str) {
-    begin_pod_deletion(cluster, key, Some(0));
+    let _ = delete_object(server, Resource::Pods, key, &DeleteOptions { grace_period_seconds, ..DeleteOptions::default() });
 }
 
 /// Evicts a Pod: adds the condition DisruptionTarget, then deletes it. Models `addConditionAndDeletePod`.
-pub(crate) fn evict_pod(cluster: &mut Cluster, key: &str) {
-    disrupt_pod(cluster, key, Disruption::EvictionByEvictionAPI);
-    begin_pod_deletion(cluster, key, None);
+pub(crate) fn evict_pod(server: &mut ApiServer, key: &str) {
+    disrupt_pod(server, key, Disruption::EvictionByEvictionAPI);
+    begin_pod_deletion(server, key, None);
 }
 
 /// The reasons of the condition DisruptionTarget.
@@ -211,8 +165,8 @@ pub(crate) enum Disruption {
 }
 
 /// Adds the condition DisruptionTarget to a Pod. Models `podutil.UpdatePodCondition` as its two callers use it.
-pub(crate) fn disrupt_pod(cluster: &mut Cluster, key: &str, disruption: Disruption) {
-    let Some(old) = cluster.store().pod(key).cloned() else { return };
+pub(crate) fn disrupt_pod(server: &mut ApiServer, key: &str, disruption: Disruption) {
+    let Some(old) = server.store().pod(key).cloned() else { return };
     let mut pod = Pod::clone(&old);
     if disruption == Disruption::DeletionByTaintManager {
         // The taint eviction controller sends JSON, which has whole seconds. The server carries out evictions itself.
@@ -235,7 +189,7 @@ pub(crate) fn disrupt_pod(cluster: &mut Cluster, key: &str, disruption: Disrupti
         kind,
         status: true,
         observed_generation,
-        last_transition_time: since.or(Some(cluster.now().api())),
+        last_transition_time: since.or(Some(server.now().api())),
         reason,
         message: message.into(),
     };
@@ -243,5 +197,5 @@ pub(crate) fn disrupt_pod(cluster: &mut Cluster, key: &str, disruption: Disrupti
         Some(i) => pod.status.conditions.make_mut()[i] = condition,
         None => pod.status.conditions.push(condition),
     }
-    cluster.replace_object(Resource::Pods, &Object::Pod(old), Object::Pod(Rc::new(pod)));
+    server.replace_object(Resource::Pods, &Object::Pod(old), Object::Pod(Rc::new(pod)));
 }

@@ -2,21 +2,21 @@
 //!
 //! Models `ScaleREST` (pkg/registry/apps/deployment/storage, pkg/registry/apps/replicaset/storage).
 
+use super::ApiServer;
 use super::body::Body;
 use super::request::Served;
 use super::write::{self, Target, Update};
-use crate::cluster::Cluster;
 use crate::object::{Object, Resource};
 use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::labels::label_selector_as_selector;
 use rollscope_api::value::{Map, Value};
 
 /// Fails with NotFound. Models `ScaleREST.Get`.
-pub(super) fn get(cluster: &Cluster, target: Target<'_>) -> Result<Value, ApiError> {
+pub(crate) fn get(server: &ApiServer, target: Target<'_>) -> Result<Value, ApiError> {
     if !matches!(target.resource, Resource::Deployments | Resource::ReplicaSets) {
         return Err(ApiError::not_found(&target.group_resource(), target.name));
     }
-    let found = cluster.store().get(target.resource, &target.key()).map(Object::to_value);
+    let found = server.store().get(target.resource, &target.key()).map(Object::to_value);
     let found = found.ok_or_else(|| ApiError::not_found(&target.group_resource(), target.name))?;
     from_parent(&found)
 }
@@ -50,8 +50,8 @@ fn from_parent(parent: &Value) -> Result<Value, ApiError> {
 }
 
 /// Sets the number of replicas. Models `ScaleREST.Update`.
-pub(super) fn update(cluster: &mut Cluster, target: Target<'_>, scale: &Value) -> Result<Served, ApiError> {
-    let current = get(cluster, target)?;
+pub(crate) fn update(server: &mut ApiServer, target: Target<'_>, scale: &Value) -> Result<Served, ApiError> {
+    let current = get(server, target)?;
     let replicas = replicas(scale)?;
     if replicas < 0 {
         let error = FieldError::invalid("spec.replicas", replicas, "must be greater than or equal to 0");
@@ -64,10 +64,10 @@ pub(super) fn update(cluster: &mut Cluster, target: Target<'_>, scale: &Value) -
         let message = format!("Precondition failed: UID in precondition: {uid}, UID in object meta: {found}");
         return Err(ApiError::conflict_because(&format!("{}/scale.{}", info.plural, info.group), target.name, &message));
     }
-    let mut parent = cluster.api_get(target.resource, target.namespace, target.name)?;
+    let mut parent = server.get(target)?;
     parent.entry("spec").set("replicas", Value::from(replicas));
     parent.entry("metadata").set("resourceVersion", Value::from(text(scale, "resourceVersion")));
-    let served = write::update(cluster, target, Body { written: parent.clone(), value: parent }, Update::Scale)?;
+    let served = write::update(server, target, Body { written: parent.clone(), value: parent }, Update::Scale)?;
     Ok(Served { object: from_parent(&served.object)?, ..served })
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Leaves out old versions of objects. A clone of the cluster serves instead.
 
-use crate::object::{Object, Resource};
+use crate::object::{Kind, Object, RESOURCES, Resource};
 use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
@@ -27,6 +27,16 @@ pub struct Change {
 }
 
 impl Change {
+    /// Returns the old and the new object. Both are `None` if the change is about another kind.
+    pub(crate) fn of<T: Kind>(&self) -> (Option<&Rc<T>>, Option<&Rc<T>>) {
+        (self.old.as_ref().and_then(T::of), self.new.as_ref().and_then(T::of))
+    }
+
+    /// Returns the resource version of the write.
+    pub(crate) fn version(&self) -> u64 {
+        self.new.as_ref().or(self.old.as_ref()).map_or(0, |object| object.metadata().resource_version)
+    }
+
     pub fn key(&self) -> &Key {
         let object = self.old.as_ref().or(self.new.as_ref()).expect("only objects that exist are deleted");
         &object.metadata().stored_key
@@ -38,7 +48,7 @@ impl Change {
 pub struct Store {
     resource_version: u64,
     created: u64,
-    tables: [BTreeMap<Key, Object>; 11],
+    tables: [BTreeMap<Key, Object>; RESOURCES.len()],
 }
 
 impl Default for Store {
@@ -71,40 +81,32 @@ impl Store {
             .map(|(_, object)| object)
     }
 
+    pub fn find<T: Kind>(&self, key: &str) -> Option<&Rc<T>> {
+        T::of(self.get(T::RESOURCE, key)?)
+    }
+
     pub fn deployment(&self, key: &str) -> Option<&Rc<Deployment>> {
-        match self.get(Resource::Deployments, key)? {
-            Object::Deployment(object) => Some(object),
-            _ => None,
-        }
+        self.find(key)
     }
 
     pub fn replica_set(&self, key: &str) -> Option<&Rc<ReplicaSet>> {
-        match self.get(Resource::ReplicaSets, key)? {
-            Object::ReplicaSet(object) => Some(object),
-            _ => None,
-        }
+        self.find(key)
     }
 
     pub fn pod(&self, key: &str) -> Option<&Rc<Pod>> {
-        self.get(Resource::Pods, key)?.as_pod()
+        self.find(key)
     }
 
     pub fn node(&self, name: &str) -> Option<&Rc<Node>> {
-        match self.get(Resource::Nodes, name)? {
-            Object::Node(object) => Some(object),
-            _ => None,
-        }
+        self.find(name)
     }
 
     pub fn pods(&self) -> impl Iterator<Item = &Rc<Pod>> {
-        self.list(Resource::Pods).filter_map(Object::as_pod)
+        self.list(Resource::Pods).filter_map(Pod::of)
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = &Rc<Node>> {
-        self.list(Resource::Nodes).filter_map(|object| match object {
-            Object::Node(node) => Some(node),
-            _ => None,
-        })
+        self.list(Resource::Nodes).filter_map(Node::of)
     }
 
     /// Creates or updates an object, or deletes it if `new` is `None`.

@@ -3,12 +3,12 @@
 //! Models `Store.Create` and `Store.Update` (k8s.io/apiserver/pkg/registry/generic), `rest.BeforeCreate` and
 //! `rest.BeforeUpdate`, and the strategies' `PrepareForCreate` and `PrepareForUpdate`.
 
+use super::ApiServer;
 use super::body::{self, Body};
 use super::deletion::should_delete_during_update;
 use super::request::Served;
 use super::store::{Key, key};
 use super::{admission, pods, unstructured, validation};
-use crate::cluster::Cluster;
 use crate::object::{Object, Resource, Unstructured};
 use ecow::{EcoString, eco_format};
 use rollscope_api::defaults;
@@ -24,14 +24,14 @@ use std::rc::Rc;
 
 /// The URL of an object.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Target<'a> {
-    pub(super) resource: Resource,
-    pub(super) namespace: &'a str,
-    pub(super) name: &'a str,
+pub(crate) struct Target<'a> {
+    pub(crate) resource: Resource,
+    pub(crate) namespace: &'a str,
+    pub(crate) name: &'a str,
 }
 
 impl Target<'_> {
-    pub(super) fn key(self) -> Key {
+    pub(crate) fn key(self) -> Key {
         if self.resource.info().namespaced { key(self.namespace, self.name) } else { key("", self.name) }
     }
 
@@ -70,20 +70,20 @@ fn ensure_namespace(target: Target<'_>, metadata: &mut ObjectMeta) -> Result<(),
 }
 
 /// Creates an object. Models `Store.Create`.
-pub(super) fn create(cluster: &mut Cluster, resource: Resource, namespace: &str, sent: &Value) -> Result<Served, ApiError> {
+pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str, sent: &Value) -> Result<Served, ApiError> {
     let Body { mut value, mut written } = body::decode(resource, namespace, sent)?;
     let mut metadata = metadata_of(&value);
     ensure_namespace(Target { resource, namespace, name: "" }, &mut metadata)?;
-    cluster.now().stamp_creation(&mut metadata);
+    server.now().stamp_creation(&mut metadata);
     metadata.idle_scalings = IDLE_SCALINGS;
     metadata.deletion_timestamp = None;
     metadata.deletion_grace_period_seconds = None;
     metadata.uid = Uid::default();
     metadata.generation = i64::from(matches!(resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods));
-    admission::admit_creation(cluster.store(), resource, &metadata.namespace)?;
+    admission::admit_creation(server.store(), resource, &metadata.namespace)?;
     let generated = metadata.name.is_empty() && !metadata.generate_name.is_empty();
     if generated {
-        metadata.name = generate_name(cluster, resource, &metadata)?;
+        metadata.name = generate_name(server, resource, &metadata)?;
     }
     for tree in [&mut value, &mut written] {
         defaults::wipe_object_meta_system_fields(tree);
@@ -102,13 +102,13 @@ pub(super) fn create(cluster: &mut Cluster, resource: Resource, namespace: &str,
         // Pods get their generated names later, when they are stored.
         metadata.name.clear();
     }
-    let object = store_new_object(cluster, resource, &value, metadata)?;
+    let object = store_new_object(server, resource, &value, metadata)?;
     Ok(Served { object: object.to_value(), warnings })
 }
 
-fn store_new_object(cluster: &mut Cluster, resource: Resource, value: &Value, metadata: ObjectMeta) -> Result<Object, ApiError> {
+fn store_new_object(server: &mut ApiServer, resource: Resource, value: &Value, metadata: ObjectMeta) -> Result<Object, ApiError> {
     let key = key(&metadata.namespace, &metadata.name);
-    if let Some(existing) = cluster.store().get(resource, &key) {
+    if let Some(existing) = server.store().get(resource, &key) {
         let error = ApiError::already_exists(&resource.info().group_resource(), &metadata.name);
         let deleting = existing.metadata().deletion_timestamp.is_some();
         let message = if deleting { format!("object is being deleted: {error}") } else { error.message };
@@ -116,22 +116,22 @@ fn store_new_object(cluster: &mut Cluster, resource: Resource, value: &Value, me
     }
     let new = to_object(resource, value, metadata, None)?;
     if let Object::Pod(pod) = &new {
-        return pods::create_pod_object(cluster, pod).map(Object::Pod);
+        return pods::create_pod_object(server, pod).map(Object::Pod);
     }
-    let change = cluster.commit(resource, key, Some(new.clone()));
-    Ok(change.new.unwrap_or(new))
+    let change = server.commit(resource, key, Some(new.clone()));
+    Ok(change.new.clone().unwrap_or(new))
 }
 
 /// Returns an unused name that starts with `generateName`. Models `names.SimpleNameGenerator`, but derives the suffix from
 /// the resource version.
-fn generate_name(cluster: &Cluster, resource: Resource, metadata: &ObjectMeta) -> Result<EcoString, ApiError> {
+fn generate_name(server: &ApiServer, resource: Resource, metadata: &ObjectMeta) -> Result<EcoString, ApiError> {
     const ATTEMPTS: u64 = 8;
     let base = generated_name_base(&metadata.generate_name);
     let mut name = EcoString::new();
     for attempt in 1..=ATTEMPTS {
-        let number = (cluster.store().resource_version() + attempt) % 10_u64.pow(RANDOM_SUFFIX_LENGTH as u32);
+        let number = (server.store().resource_version() + attempt) % 10_u64.pow(RANDOM_SUFFIX_LENGTH as u32);
         name = eco_format!("{base}{}", safe_encode_string(&format!("{number:0RANDOM_SUFFIX_LENGTH$}")));
-        if cluster.store().get(resource, &key(&metadata.namespace, &name)).is_none() {
+        if server.store().get(resource, &key(&metadata.namespace, &name)).is_none() {
             return Ok(name);
         }
     }
@@ -178,10 +178,10 @@ fn stored_value(resource: Resource, value: &Value, old: Option<&Object>) -> Valu
 }
 
 /// Replaces an object by a decoded one. Models `Store.Update`.
-pub(super) fn update(cluster: &mut Cluster, target: Target<'_>, sent: Body, how: Update) -> Result<Served, ApiError> {
+pub(super) fn update(server: &mut ApiServer, target: Target<'_>, sent: Body, how: Update) -> Result<Served, ApiError> {
     let resource = target.resource;
     let missing = || ApiError::not_found(&target.group_resource(), target.name);
-    let old = cluster.store().get(resource, &target.key()).cloned().ok_or_else(missing)?;
+    let old = server.store().get(resource, &target.key()).cloned().ok_or_else(missing)?;
     let Body { value, mut written } = sent;
     let mut metadata = metadata_of(&value);
     check_name(target, &metadata)?;
@@ -205,10 +205,10 @@ pub(super) fn update(cluster: &mut Cluster, target: Target<'_>, sent: Body, how:
     }
     let warnings = if how == Update::PatchStatus { Vec::new() } else { body::update_warnings(resource, &written, &before) };
     if should_delete_during_update(new.metadata(), old.metadata()) {
-        cluster.commit(resource, target.key(), None);
+        server.commit(resource, target.key(), None);
         return Ok(Served { object: new.to_value(), warnings });
     }
-    let stored = cluster.replace_object(resource, &old, new);
+    let stored = server.replace_object(resource, &old, new);
     Ok(Served { object: stored.to_value(), warnings })
 }
 

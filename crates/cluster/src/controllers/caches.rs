@@ -4,12 +4,10 @@
 //! and labels. Each group keeps counts, so that a sync does not have to iterate over all Pods.
 
 use crate::apiserver::store::{Change, Key};
-use crate::object::Object;
+use crate::object::{Kind, Object, RESOURCES};
 use ecow::EcoString;
-use rollscope_api::deployment::Deployment;
-use rollscope_api::meta::{Labels, Uid, no_labels};
+use rollscope_api::meta::{Labels, ObjectMeta, Uid, no_labels};
 use rollscope_api::pod::{Pod, PodPhase};
-use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -17,43 +15,40 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub struct Caches {
-    pub deployments: BTreeMap<Key, Rc<Deployment>>,
-    pub replica_sets: BTreeMap<Key, Rc<ReplicaSet>>,
+    /// The objects of all watched resources but Pods.
+    tables: [BTreeMap<Key, Object>; RESOURCES.len()],
     pub pods: PodIndex,
-    /// The resource version of the last Pod delivered. Models `LastStoreSyncResourceVersion`.
-    pub pods_seen: u64,
-    /// The resource version of the last ReplicaSet delivered.
-    pub replica_sets_seen: u64,
+    /// The resource version of the last change that was delivered.
+    pub(super) version: u64,
 }
 
 impl Caches {
-    /// Applies a change that is delivered.
-    pub fn apply(&mut self, change: &Change) {
-        match (&change.new, &change.old) {
-            (Some(Object::Deployment(object)), _) => drop(self.deployments.insert(change.key().clone(), object.clone())),
-            (Some(Object::ReplicaSet(object)), _) => {
-                self.replica_sets_seen = object.metadata.resource_version;
-                self.replica_sets.insert(change.key().clone(), object.clone());
-            }
-            (Some(Object::Pod(object)), _) => {
-                self.pods_seen = object.metadata.resource_version;
-                match &change.old {
-                    Some(Object::Pod(old)) => self.pods.replace(old, object),
-                    _ => self.pods.insert(object),
-                }
-            }
-            (None, Some(Object::Deployment(_))) => drop(self.deployments.remove(change.key())),
-            (None, Some(Object::ReplicaSet(_))) => drop(self.replica_sets.remove(change.key())),
-            (None, Some(Object::Pod(old))) => self.pods.remove(old),
-            _ => {}
+    pub(super) fn apply(&mut self, change: &Change) {
+        self.version = change.version();
+        let table = &mut self.tables[change.resource as usize];
+        match (change.of::<Pod>(), &change.new) {
+            ((Some(old), Some(new)), _) => self.pods.replace(old, new),
+            ((None, Some(new)), _) => self.pods.insert(new),
+            ((Some(old), None), _) => self.pods.remove(old),
+            (_, Some(new)) => drop(table.insert(change.key().clone(), new.clone())),
+            (_, None) => drop(table.remove(change.key())),
         }
     }
 
-    /// Returns the ReplicaSets of a namespace in order of creation.
-    pub fn replica_sets_in(&self, namespace: &str) -> Vec<Rc<ReplicaSet>> {
-        let mut list: Vec<_> = self.replica_sets.values().filter(|rs| rs.metadata.namespace == namespace).cloned().collect();
-        list.sort_by_key(|rs| rs.metadata.uid);
-        list
+    pub(super) fn get<T: Kind>(&self, key: &str) -> Option<&Rc<T>> {
+        T::of(self.tables[T::RESOURCE as usize].get(key)?)
+    }
+
+    /// Lists the objects of a kind in order of namespace and name.
+    pub(super) fn list<'a, T: Kind + 'a>(&'a self) -> impl Iterator<Item = &'a Rc<T>> {
+        self.tables[T::RESOURCE as usize].values().filter_map(T::of)
+    }
+
+    /// Returns the controller of an object, if it is of this kind and still exists.
+    pub(super) fn controller_of<T: Kind>(&self, dependent: &ObjectMeta) -> Option<&Rc<T>> {
+        let owner = dependent.controller_of().filter(|owner| owner.kind == T::RESOURCE.info().kind)?;
+        // There are few owners, so comparing their UIDs is faster than building a key.
+        self.list::<T>().find(|candidate| owner.refers_to(&dependent.namespace, candidate.metadata()))
     }
 }
 

@@ -2,10 +2,10 @@
 //!
 //! Models pkg/controller/garbagecollector for Deployments, ReplicaSets and Pods, without delays and without its graph.
 
-use crate::apiserver::deletion::{FOREGROUND_DELETION, ORPHAN, delete_object, remove_finalizer};
-use crate::apiserver::request::{DeleteOptions, Propagation};
+use crate::apiserver::clients::CollectorClient;
+use crate::apiserver::deletion::{FOREGROUND_DELETION, ORPHAN};
+use crate::apiserver::request::Propagation;
 use crate::apiserver::store::{Change, Key, Store, key};
-use crate::cluster::Cluster;
 use crate::object::{Object, Resource};
 use rollscope_api::meta::{ObjectMeta, OwnerReference, Uid};
 
@@ -65,6 +65,16 @@ impl GarbageCollector {
         !self.work.is_empty()
     }
 
+    /// Does all pending work. Work that arises from it is left for the next run.
+    pub(crate) fn run(&mut self, client: &mut CollectorClient<'_>) {
+        for work in std::mem::take(&mut self.work) {
+            match work {
+                Work::DeleteDependents(owner) => delete_dependents_of(client, owner),
+                Work::ProcessFinalizers(resource, key) => process_finalizers(client, resource, &key),
+            }
+        }
+    }
+
     /// Checks an owner again that may be waiting for a dependent to be deleted or released. Models
     /// `addUnblockedOwnersToDeleteQueue`.
     fn recheck_owner(&mut self, store: &Store, owner: &OwnerReference, namespace: &str) {
@@ -83,75 +93,47 @@ impl GarbageCollector {
     }
 }
 
-/// Does all pending work. Returns whether there was any. Work that arises from it is left for the next run.
-pub(crate) fn run(cluster: &mut Cluster) -> bool {
-    let work = std::mem::take(&mut cluster.garbage.work);
-    let worked = !work.is_empty();
-    for item in work {
-        match item {
-            Work::DeleteDependents(owner) => delete_dependents_of(cluster, owner),
-            Work::ProcessFinalizers(resource, key) => process_finalizers(cluster, resource, &key),
-        }
-    }
-    worked
-}
-
 /// Deletes the dependents of a deleted owner. Those that have other owners only lose the reference. Models
 /// `attemptToDeleteItem`.
-fn delete_dependents_of(cluster: &mut Cluster, owner: Uid) {
-    for (resource, key) in dependents(&cluster.store, owner) {
-        let Some(dependent) = cluster.store.get(resource, &key).cloned() else { continue };
+fn delete_dependents_of(client: &mut CollectorClient<'_>, owner: Uid) {
+    for (resource, key) in dependents(client.store(), owner) {
+        let Some(dependent) = client.store().get(resource, &key).cloned() else { continue };
         let metadata = dependent.metadata();
-        let other = |other: &OwnerReference| other.uid != owner && owner_exists(&cluster.store, other, &metadata.namespace);
+        let other = |other: &OwnerReference| other.uid != owner && owner_exists(client.store(), other, &metadata.namespace);
         if metadata.owner_references.iter().any(other) {
-            remove_owner_reference(cluster, resource, &key, owner);
+            client.remove_owner_reference(resource, &key, owner);
         } else {
-            let options = DeleteOptions { uid: Some(metadata.uid), ..DeleteOptions::default() };
-            // The object was read just now, so it exists and has that UID.
-            let _ = delete_object(cluster, resource, &key, &options);
+            client.delete(resource, &key, Propagation::Background);
         }
     }
 }
 
 /// Orphans or deletes the dependents of an object that is being deleted, and removes its finalizer when that is done.
 /// Models `attemptToOrphan` and `processDeletingDependentsItem`.
-fn process_finalizers(cluster: &mut Cluster, resource: Resource, key: &str) {
-    let Some(object) = cluster.store.get(resource, key) else { return };
+fn process_finalizers(client: &mut CollectorClient<'_>, resource: Resource, key: &str) {
+    let Some(object) = client.store().get(resource, key) else { return };
     let ObjectMeta { uid, finalizers, .. } = object.metadata().clone();
     if finalizers.iter().any(|finalizer| finalizer == ORPHAN) {
-        for (resource, key) in dependents(&cluster.store, uid) {
-            remove_owner_reference(cluster, resource, &key, uid);
+        for (resource, key) in dependents(client.store(), uid) {
+            client.remove_owner_reference(resource, &key, uid);
         }
-        remove_finalizer(cluster, resource, key, ORPHAN);
+        client.remove_finalizer(resource, key, ORPHAN);
     }
     if finalizers.iter().any(|finalizer| finalizer == FOREGROUND_DELETION) {
         let mut blocked = false;
-        for (resource, key) in dependents(&cluster.store, uid) {
-            let Some(dependent) = cluster.store.get(resource, &key) else { continue };
+        for (resource, key) in dependents(client.store(), uid) {
+            let Some(dependent) = client.store().get(resource, &key) else { continue };
             let metadata = dependent.metadata();
             blocked |= metadata.owner_references.iter().any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true));
             if metadata.deletion_timestamp.is_none() {
-                delete_dependent(cluster, resource, &key);
+                // A ReplicaSet waits for its own dependents in turn.
+                client.delete(resource, &key, if resource == Resource::Pods { Propagation::Background } else { Propagation::Foreground });
             }
         }
         if !blocked {
-            remove_finalizer(cluster, resource, key, FOREGROUND_DELETION);
+            client.remove_finalizer(resource, key, FOREGROUND_DELETION);
         }
     }
-}
-
-/// Deletes a dependent for which its owner waits, after its own dependents.
-fn delete_dependent(cluster: &mut Cluster, resource: Resource, key: &str) {
-    let propagation = if resource == Resource::Pods { Propagation::Background } else { Propagation::Foreground };
-    // The object was read just now, so it exists.
-    let _ = delete_object(cluster, resource, key, &DeleteOptions { propagation, ..DeleteOptions::default() });
-}
-
-fn remove_owner_reference(cluster: &mut Cluster, resource: Resource, key: &str, owner: Uid) {
-    let Some(old) = cluster.store.get(resource, key).cloned() else { return };
-    let mut new = old.clone();
-    new.metadata_mut().owner_references.retain(|other| other.uid != owner);
-    cluster.replace_object(resource, &old, new);
 }
 
 /// Returns the ReplicaSets and Pods that refer to an owner, ReplicaSets first.

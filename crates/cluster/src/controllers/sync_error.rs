@@ -13,14 +13,6 @@ pub enum SyncError {
 }
 
 impl SyncError {
-    pub fn is_not_found(&self) -> bool {
-        matches!(self, SyncError::Api(error) if error.is_not_found())
-    }
-
-    pub fn is_already_exists(&self) -> bool {
-        matches!(self, SyncError::Api(error) if error.is_already_exists())
-    }
-
     pub fn is_conflict(&self) -> bool {
         matches!(self, SyncError::Api(error) if error.is_conflict())
     }

@@ -3,7 +3,7 @@
 use rollscope_api::deployment::Deployment;
 use rollscope_api::value::{Position, Value};
 use rollscope_api::{decode, defaults, yaml};
-use rollscope_cluster::controllers::deployment::util::bounds::bounds_of;
+use rollscope_cluster::controllers::deployment::bounds::bounds_of;
 
 /// The limits that a field sets for a rollout. With `replicas: 15` and `maxSurge: 10%`, the ceiling is 17.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

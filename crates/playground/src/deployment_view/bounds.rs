@@ -3,7 +3,7 @@
 use super::Bound;
 use crate::format::thousands;
 use rollscope_api::deployment::{DeploymentSpec, DeploymentStrategy};
-use rollscope_cluster::controllers::deployment::util::bounds::surge_and_unavailable;
+use rollscope_cluster::controllers::deployment::bounds::surge_and_unavailable;
 use rollscope_words::Language;
 use std::cmp::Ordering;
 

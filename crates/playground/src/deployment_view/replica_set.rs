@@ -7,7 +7,7 @@ use crate::rollout::{hue, revision, version};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
-use rollscope_cluster::controllers::deployment::util::replica_sets::POD_TEMPLATE_HASH;
+use rollscope_cluster::controllers::deployment::replica_sets::POD_TEMPLATE_HASH;
 use rollscope_cluster::trace::Step;
 use rollscope_words::Language;
 use std::rc::Rc;

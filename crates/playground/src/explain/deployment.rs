@@ -143,7 +143,7 @@ fn obstacle(rule: &Rule, writer: Writer<'_>) -> Option<Explained> {
         ),
         Rule::Paused => (writer.sentence("The Deployment is paused: it is scaled, and nothing else.", &[]), Vec::new()),
         Rule::SelectsEverything => (writer.sentence("The selector is empty, so nothing is done.", &[]), Vec::new()),
-        Rule::CreateFailed { error, .. } | Rule::GivenUp { error, .. } => with_text("The sync failed: {}", error),
+        Rule::GivenUp { error, .. } => with_text("The sync failed: {}", error),
         Rule::OldReplicaSetsCleanedUp { error: Some(error), .. } => with_text("Clean-up stopped: {}", error),
         Rule::Retried { error, .. } if !error.contains(CONFLICT) => with_text("The sync failed and will be tried again: {}", error),
         Rule::CollisionCounted { replica_set, to, .. } => (

@@ -12,7 +12,7 @@ use rollscope_api::deployment::Deployment;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
 use rollscope_cluster::controllers::replica_set::decision::ReplicaSetDecision;
-use rollscope_cluster::node::MainContainer;
+use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Decision, Rule, Step, StepKind};
 use rollscope_words::{Language, key};

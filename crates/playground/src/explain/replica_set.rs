@@ -37,7 +37,6 @@ pub(super) fn explain(rule: &ReplicaSetDecision, object: &str, writer: Writer<'_
             with(Kind::Change, key("The ReplicaSet controller deleted {1} of {0}."), &writer.pods(*diff), calculation)
         }
         ReplicaSetDecision::CreationRefused { message } => with(Kind::Blocked, key("{} gets no Pod: {}"), message, Vec::new()),
-        ReplicaSetDecision::DeletionRefused { message } => with(Kind::Blocked, key("{} keeps a Pod: {}"), message, Vec::new()),
         ReplicaSetDecision::Adopted { pod } => {
             with(Kind::Change, key("{} took over the Pod {}: its labels match the selector."), pod, Vec::new())
         }

@@ -7,13 +7,12 @@ use crate::pod_state::{PodState, available_at};
 use crate::refusal::refusal;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
-use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::Controller;
-use rollscope_cluster::controllers::deployment::scale::{plan_scale, scaled_replica_set};
-use rollscope_cluster::controllers::deployment::util::annotations::get_desired_replicas_annotation;
-use rollscope_cluster::controllers::deployment::util::replica_sets::{ReplicaSets, filter_active_replica_sets, find_new_replica_set};
+use rollscope_cluster::controllers::deployment::decision::{DeploymentDecision, SizeChange};
+use rollscope_cluster::controllers::deployment::replica_sets::ReplicaSets;
+use rollscope_cluster::controllers::deployment::{annotations, scale};
 use rollscope_cluster::time::SimTime;
 use rollscope_words::{Language, key};
 use std::collections::BTreeSet;
@@ -42,7 +41,7 @@ pub(crate) fn waits(cluster: &Cluster, deployment: &DeploymentView, language: La
     waits.extend(finder.min_ready_seconds());
     // Searching the events of all nodes takes long, so skip it if no Pod is starting.
     let is_starting = finder.all_pods().any(|pod| pod.state == PodState::Starting);
-    let pods_with_events = if is_starting { cluster.pods_with_events_due() } else { BTreeSet::new() };
+    let pods_with_events = if is_starting { cluster.kubelets().pods_with_events_due() } else { BTreeSet::new() };
     for rs in &deployment.replica_sets {
         waits.extend(finder.refused_pods(rs));
         waits.extend(finder.starting_pods(rs, &pods_with_events));
@@ -122,19 +121,19 @@ impl WaitFinder<'_> {
         let key = |rs: &ReplicaSetView| format!("{}/{}", self.namespace(), rs.name);
         let all: Vec<_> =
             self.deployment.replica_sets.iter().filter_map(|rs| self.cluster.store().replica_set(&key(rs)).cloned()).collect();
-        let has_other_size = |rs: &ReplicaSet| get_desired_replicas_annotation(rs).is_some_and(|desired| desired != d.spec.replicas);
-        let outdated = filter_active_replica_sets(&all).into_iter().find(|rs| has_other_size(rs))?;
-        let new = find_new_replica_set(d, &all);
-        let old = all.into_iter().filter(|rs| new.as_ref().is_none_or(|new| new.metadata.uid != rs.metadata.uid)).collect();
-        let plan = plan_scale(d, &ReplicaSets { new, old });
-        let writes = plan.resizes.iter().any(|resize| scaled_replica_set(&resize.replica_set, resize.to, d, plan.force_update).is_some());
-        let desired = get_desired_replicas_annotation(&outdated)?;
+        let replica_sets = ReplicaSets::new(d, all);
+        let DeploymentDecision::ScalingEvent { replica_set: outdated, desired, .. } = scale::detect(d, &replica_sets)? else { return None };
+        let writes = scale::next_step(d, &replica_sets).is_some_and(|decision| {
+            let is_written =
+                |size: &SizeChange| annotations::resized(d, replica_sets.named(&size.replica_set), size.to, &decision).is_some();
+            decision.size_changes().iter().any(is_written)
+        });
         let writer = Writer { deployments: std::slice::from_ref(self.deployment), language: self.language };
         (!writes).then(|| {
             self.stuck(
                 "{0} was sized for {1} replicas (its annotation desired-replicas), the Deployment wants {2}. isScalingEvent sees that at each \
                  sync, so the controller only scales, and scale finds nothing to write: no new version is rolled out.",
-                &[&writer.tag_text(&outdated.metadata.name), &desired, &d.spec.replicas],
+                &[&writer.tag_text(&outdated), &desired, &d.spec.replicas],
             )
         })
     }
@@ -238,7 +237,7 @@ impl WaitFinder<'_> {
 
     /// Returns a wait for each node that is down but still has the condition Ready.
     fn silent_nodes(&self) -> Vec<Wait> {
-        let down = self.cluster.node_names().into_iter().filter(|name| self.cluster.is_node_down(name));
+        let down = self.cluster.kubelets().node_names().into_iter().filter(|name| self.cluster.kubelets().is_down(name));
         let unnoticed = down.filter(|name| self.cluster.store().node(name).is_some_and(|node| node.is_ready()));
         unnoticed
             .map(|name| self.say("{} is down, and nobody has noticed: a node counts as lost when it has been silent for 50 s.", &[&name]))

@@ -10,7 +10,7 @@ use rollscope_api::yaml;
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::injection::Injection;
-use rollscope_cluster::node::{Delay, ImageBehaviour, MainContainer};
+use rollscope_cluster::kubelet::{Delay, ImageBehaviour, MainContainer};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{EditCommand, Saved, arguments, split_words};
 use rollscope_words::key;

@@ -4,7 +4,7 @@ use super::{FirstView, Scenario, format_duration, parse};
 use crate::command::{Command, Input};
 use rollscope_api::json::write_json_string;
 use rollscope_cluster::cluster::ClusterConfig;
-use rollscope_cluster::node::{Delay, ImageBehaviour, MainContainer};
+use rollscope_cluster::kubelet::{Delay, ImageBehaviour, MainContainer};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::Saved;
 

@@ -9,9 +9,9 @@ use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::controllers::deployment::util::bounds::bounds_of;
-use rollscope_cluster::controllers::deployment::util::conditions::TIMED_OUT_REASON;
-use rollscope_cluster::controllers::deployment::util::replica_sets::find_new_replica_set;
+use rollscope_cluster::controllers::deployment::bounds::bounds_of;
+use rollscope_cluster::controllers::deployment::conditions::TIMED_OUT;
+use rollscope_cluster::controllers::deployment::replica_sets::find_new_replica_set;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
 use std::collections::BTreeMap;
@@ -127,7 +127,7 @@ fn classify(cluster: &Cluster, pod: &Pod) -> Option<Class> {
 }
 
 fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[&Counts<'_>]) -> DeploymentSample {
-    let is_late = d.status.conditions.iter().any(|condition| condition.reason == TIMED_OUT_REASON);
+    let is_late = d.status.conditions.iter().any(|condition| condition.reason == TIMED_OUT.reason);
     let (key, generation) = (d.metadata.key().into(), d.metadata.generation);
     let mut sample = DeploymentSample { key, generation, complete: is_complete(d), is_late, ..DeploymentSample::default() };
     let owned: Vec<Rc<ReplicaSet>> = replica_sets.iter().map(|counts| counts.replica_set.clone()).collect();

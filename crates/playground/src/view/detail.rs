@@ -14,8 +14,8 @@ use rollscope_api::meta::ObjectMeta;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
-use rollscope_cluster::controllers::deployment::util::revisions::REVISION_HISTORY_ANNOTATION;
-use rollscope_cluster::controllers::replica_set::deletion_order;
+use rollscope_cluster::controllers::Controller;
+use rollscope_cluster::controllers::deployment::annotations::REVISION_HISTORY_ANNOTATION;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
 use rollscope_words::{Language, key};
@@ -204,7 +204,7 @@ fn add_pod(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, pod: &Pod,
 fn turn(branch: &Branch, pod: &Pod, language: Language) -> Option<Turn> {
     let owner = pod.metadata.controller_of().filter(|_| pod.is_active())?;
     let rs = branch.cluster().store().replica_set(&format!("{}/{}", pod.metadata.namespace, owner.name))?;
-    let order = deletion_order(branch.cluster(), rs);
+    let order = branch.cluster().controller(Controller::ReplicaSet).deletion_order(rs, branch.cluster().now());
     let index = order.iter().position(|victim| victim.key == pod.metadata.key())?;
     let name = |index: usize| order[index].pod.to_string();
     let reason = |rule| explain::deletion_reason(rule, language);

@@ -19,7 +19,7 @@ pub(super) fn nodes(cluster: &Cluster, deployments: &[DeploymentView]) -> Vec<No
         NodeView {
             name: node.metadata.name.to_string(),
             ready: node.is_ready(),
-            is_down: cluster.is_node_down(&node.metadata.name),
+            is_down: cluster.kubelets().is_down(&node.metadata.name),
             cordoned: node.unschedulable,
             taints: node.taints.iter().filter(|taint| !taint.key.starts_with("node.kubernetes.io/")).map(taint_text).collect(),
             pods,

@@ -1,11 +1,11 @@
 //! The decisions of the Deployment controller, with all numbers that they depend on.
 //!
-//! They are recorded before the writes that follow from them. The controller itself does not read them. ReplicaSets are
-//! given by name.
+//! The rules return them, the sync carries them out, and the page turns them into sentences. ReplicaSets are given by name.
 
 use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::int_or_string::IntOrString;
+use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use std::time::Duration;
 
@@ -32,6 +32,12 @@ pub struct SizeChange {
     pub replica_set: EcoString,
     pub from: i32,
     pub to: i32,
+}
+
+impl SizeChange {
+    pub(super) fn of(replica_set: &ReplicaSet, to: i32) -> SizeChange {
+        SizeChange { replica_set: replica_set.metadata.name.clone(), from: replica_set.spec.replicas, to }
+    }
 }
 
 /// The size of the new ReplicaSet, and how it is calculated.
@@ -203,11 +209,6 @@ pub enum DeploymentDecision {
         /// The new collisionCount, which the next hash includes.
         to: i32,
     },
-    CreateFailed {
-        replica_set: EcoString,
-        /// The message of the API server.
-        error: String,
-    },
     /// An old ReplicaSet has the Deployment's template, so it becomes the new one again, with a new revision.
     RevisionSet {
         replica_set: EcoString,
@@ -365,4 +366,52 @@ pub enum DeploymentDecision {
         /// The number of earlier failures in a row.
         failures: u32,
     },
+}
+
+impl DeploymentDecision {
+    /// Returns the sizes that existing ReplicaSets get, in the order in which they are written.
+    pub fn size_changes(&self) -> Vec<SizeChange> {
+        match self {
+            Self::OnlyReplicaSetScaled(size) | Self::NewReplicaSetTooLarge(size) | Self::RecreateScaledUp(size) => vec![size.clone()],
+            Self::NewReplicaSetScaled { replica_set, size } => {
+                vec![SizeChange { replica_set: replica_set.clone(), from: size.from, to: size.to }]
+            }
+            Self::OldReplicaSetsNotNeeded { old } | Self::RecreateScaledDown { old } => old.clone(),
+            Self::OldReplicaSetsScaledDown { scaled, .. } => scaled.clone(),
+            Self::ProportionalScaling { shares, .. } => shares.iter().map(|share| share.size.clone()).collect(),
+            Self::OldReplicaSetsCleanedUp { unhealthy, .. } => unhealthy.iter().map(|unhealthy| unhealthy.size.clone()).collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the name of the function in Kubernetes that makes this decision.
+    pub(crate) fn function(&self) -> &'static str {
+        match self {
+            Self::SelectsEverything => "syncDeployment",
+            Self::Adopted { .. } => "AdoptReplicaSet",
+            Self::Released { .. } => "ReleaseReplicaSet",
+            Self::BeingDeleted => "syncStatusOnly",
+            Self::Paused => "sync",
+            Self::DeadlineSuspended { .. } => "checkPausedConditions",
+            Self::ScalingEvent { .. } => "isScalingEvent",
+            Self::RolloverChoice { .. } | Self::NewReplicaSetCreated { .. } | Self::CollisionCounted { .. } => "getNewReplicaSet",
+            Self::RevisionSet { .. } | Self::NewReplicaSetUpdated { .. } => "getNewReplicaSet",
+            Self::OnlyReplicaSetScaled(_) | Self::OldReplicaSetsNotNeeded { .. } | Self::ProportionalScaling { .. } => "scale",
+            Self::NewReplicaSetAtSize { .. } | Self::NewReplicaSetTooLarge(_) => "reconcileNewReplicaSet",
+            Self::NewReplicaSetScaled { .. } | Self::NewReplicaSetBlocked { .. } => "reconcileNewReplicaSet",
+            Self::NoOldReplicas | Self::NothingToScaleDown(_) => "reconcileOldReplicaSets",
+            Self::OldReplicaSetsCleanedUp { .. } => "cleanupUnhealthyReplicas",
+            Self::OldReplicaSetsKept(_) | Self::OldReplicaSetsScaledDown { .. } => "scaleDownOldReplicaSetsForRollingUpdate",
+            Self::RecreateScaledDown { .. } => "scaleDownOldReplicaSetsForRecreate",
+            Self::RecreateWaits { .. } => "oldPodsRunning",
+            Self::RecreateScaledUp(_) => "scaleUpNewReplicaSetForRecreate",
+            Self::HistoryCleanedUp { .. } => "cleanupDeployment",
+            Self::RolledBack { .. } | Self::RollbackTemplateUnchanged { .. } => "rollbackToTemplate",
+            Self::RollbackRevisionNotFound { .. } => "rollback",
+            Self::AvailabilityChanged { .. } => "calculateStatus",
+            Self::Completed { .. } | Self::Progressed { .. } | Self::ProgressTimedOut { .. } => "syncRolloutStatus",
+            Self::DeadlineAwaited { .. } => "requeueStuckDeployment",
+            Self::Retried { .. } | Self::GivenUp { .. } => "handleErr",
+        }
+    }
 }

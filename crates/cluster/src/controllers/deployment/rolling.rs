@@ -1,226 +1,115 @@
-//! Rolling update: scales up the new ReplicaSet and scales down old ones within maxSurge and maxUnavailable. Models
-//! pkg/controller/deployment/rolling.go.
+//! Rolling update: scales up the new ReplicaSet and scales down old ones within maxSurge and maxUnavailable.
 //!
 //! Example: 10 replicas, maxSurge 3, maxUnavailable 2, so at most 13 Pods in total and at least 8 available. The new
 //! ReplicaSet starts with 3 Pods, and 2 old ones are removed at once. That leaves 11, so 2 more new Pods are created. From
 //! then on, each new Pod that becomes available lets an old one go.
 
-use super::decision::{DeploymentDecision, ScaleDownCalculation, Unhealthy};
-use super::progress::sync_rollout_status;
-use super::scale::{Resize, scale_replica_set};
-use super::sync::{availability_sum, cleanup_deployment, get_all_replica_sets_and_sync_revision};
-use super::util::bounds::{max_unavailable_bound, new_rs_new_replicas};
-use super::util::replica_sets::{by_creation_timestamp, filter_active_replica_sets, get_replica_count_for_replica_sets};
-use super::util::rollout::deployment_complete;
-use super::{decision::SizeChange, record_decision};
-use crate::cluster::Cluster;
-use crate::controllers::SyncError;
-use rollscope_api::deployment::Deployment;
-use rollscope_api::replica_set::ReplicaSet;
-use std::rc::Rc;
+use super::decision::{Bound, DeploymentDecision, NewReplicaSetSize, ScaleDownCalculation, SizeChange, SurgeCalculation, Unhealthy};
+use super::replica_sets::{ReplicaSets, total};
+use super::status::availability;
+use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 
-/// Takes the next step of a rolling update: scales up if possible, otherwise scales down. Models `rolloutRolling`.
-pub(super) fn rollout_rolling(cluster: &mut Cluster, d: &mut Deployment, rs_list: &[Rc<ReplicaSet>]) -> Result<(), SyncError> {
-    let replica_sets = get_all_replica_sets_and_sync_revision(cluster, d, rs_list, true)?;
-    let new_rs = replica_sets.new.clone().expect("the new ReplicaSet is created if it does not exist");
-    let all_rss = replica_sets.all();
-    if reconcile_new_replica_set(cluster, &all_rss, &new_rs, d)? {
-        return sync_rollout_status(cluster, &replica_sets, d);
+/// Decides the next size of the new ReplicaSet, if there is one. Fails if maxSurge is not a percentage.
+pub fn grow_new(deployment: &Deployment, replica_sets: &ReplicaSets) -> Result<Option<DeploymentDecision>, String> {
+    let Some(new) = &replica_sets.new else { return Ok(None) };
+    let (replica_set, replicas) = (new.metadata.name.clone(), deployment.spec.replicas);
+    if new.spec.replicas > replicas {
+        return Ok(Some(DeploymentDecision::NewReplicaSetTooLarge(SizeChange::of(new, replicas))));
     }
-    let active_old_rss = filter_active_replica_sets(&replica_sets.old);
-    if reconcile_old_replica_sets(cluster, &all_rss, active_old_rss, &new_rs, d) {
-        return sync_rollout_status(cluster, &replica_sets, d);
+    if new.spec.replicas == replicas {
+        return Ok(Some(DeploymentDecision::NewReplicaSetAtSize { replica_set, replicas }));
     }
-    if deployment_complete(d, &d.status) {
-        cleanup_deployment(cluster, &replica_sets.old, d)?;
-    }
-    sync_rollout_status(cluster, &replica_sets, d)
+    Ok(Some(match next_size(deployment, replica_sets)? {
+        size if size.to == size.from => DeploymentDecision::NewReplicaSetBlocked { replica_set, size },
+        size => DeploymentDecision::NewReplicaSetScaled { replica_set, size },
+    }))
 }
 
-/// Returns whether the new ReplicaSet was scaled. Models `reconcileNewReplicaSet`.
-fn reconcile_new_replica_set(
-    cluster: &mut Cluster,
-    all_rss: &[Rc<ReplicaSet>],
-    new_rs: &Rc<ReplicaSet>,
-    d: &Deployment,
-) -> Result<bool, SyncError> {
-    let (to, decision) = plan_new_replica_set(all_rss, new_rs, d).map_err(SyncError::Other)?;
-    record_decision(cluster, d, "reconcileNewReplicaSet", decision);
-    scale_replica_set(cluster, new_rs, to, d, false).map(|(scaled, _)| scaled)
-}
-
-/// Returns the new ReplicaSet's next size. The pure half of `reconcileNewReplicaSet`; the calculation is in
-/// [`new_rs_new_replicas`].
-pub fn plan_new_replica_set(all_rss: &[Rc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> Result<(i32, DeploymentDecision), String> {
-    let replica_set = new_rs.metadata.name.clone();
-    let (from, replicas) = (new_rs.spec.replicas, d.spec.replicas);
-    if from == replicas {
-        return Ok((replicas, DeploymentDecision::NewReplicaSetAtSize { replica_set, replicas }));
-    }
-    if from > replicas {
-        return Ok((replicas, DeploymentDecision::NewReplicaSetTooLarge(SizeChange { replica_set, from, to: replicas })));
-    }
-    let size = new_rs_new_replicas(d, all_rss, from)?;
-    let to = size.to;
-    let decision = if to == from {
-        DeploymentDecision::NewReplicaSetBlocked { replica_set, size }
-    } else {
-        DeploymentDecision::NewReplicaSetScaled { replica_set, size }
-    };
-    Ok((to, decision))
-}
-
-/// Scales down old ReplicaSets: first by their unavailable replicas, then as far as enough Pods stay available. Returns
-/// whether any was scaled.
+/// Returns the next size of the new ReplicaSet: as many replicas as fit below `spec.replicas` + maxSurge. For Recreate, that is all.
 ///
-/// If scaling fails, returns false like upstream, so that the sync continues with the status. Models
-/// `reconcileOldReplicaSets`.
-fn reconcile_old_replica_sets(
-    cluster: &mut Cluster,
-    all_rss: &[Rc<ReplicaSet>],
-    old_rss: Vec<Rc<ReplicaSet>>,
-    new_rs: &Rc<ReplicaSet>,
-    d: &Deployment,
-) -> bool {
-    if get_replica_count_for_replica_sets(&old_rss) == 0 {
-        record_decision(cluster, d, "reconcileOldReplicaSets", DeploymentDecision::NoOldReplicas);
-        return false;
+/// With 10 replicas, maxSurge 3, 8 old Pods and 3 new ones: 10 + 3 - (8 + 3) = 2 more Pods fit, so it gets 3 + 2 = 5.
+pub fn next_size(deployment: &Deployment, replica_sets: &ReplicaSets) -> Result<NewReplicaSetSize, String> {
+    let (replicas, from) = (deployment.spec.replicas, replica_sets.new.as_ref().map_or(0, |new| new.spec.replicas));
+    let DeploymentStrategy::RollingUpdate { max_surge, .. } = &deployment.spec.strategy else {
+        return Ok(NewReplicaSetSize { from, to: replicas, surge: None });
+    };
+    let surge = max_surge.scaled_value(replicas, true)?;
+    let (current_pod_count, max_total_pods) = (replica_sets.total(|each| each.spec.replicas), replicas.wrapping_add(surge));
+    let (room, missing) = (max_total_pods.wrapping_sub(current_pod_count), replicas.wrapping_sub(from));
+    let to = if current_pod_count < max_total_pods { from.wrapping_add(room.min(missing)) } else { from };
+    let max_surge = Bound { written: max_surge.clone(), rounded: surge, resolved: surge };
+    Ok(NewReplicaSetSize {
+        from,
+        to,
+        surge: Some(SurgeCalculation { replicas, max_surge, current_pod_count, max_total_pods, room, missing }),
+    })
+}
+
+/// Scales down old ReplicaSets, oldest first: by their unavailable replicas, and then as far as enough Pods stay available.
+///
+/// With 10 replicas, maxUnavailable 2 and 10 available Pods, 10 - (10 - 2) = 2 available ones can go.
+pub fn shrink_old(deployment: &Deployment, replica_sets: &ReplicaSets) -> Vec<DeploymentDecision> {
+    if total(replica_sets.active_old(), |old| old.spec.replicas) == 0 {
+        return vec![DeploymentDecision::NoOldReplicas];
     }
-    let sum = scale_down_sum(all_rss, new_rs, d);
+    let sum = removable(deployment, replica_sets);
     if sum.max_scaled_down <= 0 {
-        record_decision(cluster, d, "reconcileOldReplicaSets", DeploymentDecision::NothingToScaleDown(sum));
-        return false;
+        return vec![DeploymentDecision::NothingToScaleDown(sum)];
     }
-    let Ok((old_rss, cleaned_up)) = cleanup_unhealthy_replicas(cluster, old_rss, d, sum) else { return false };
-    let Ok(scaled_down) = scale_down_old_replica_sets_for_rolling_update(cluster, old_rss, new_rs, d) else { return false };
-    cleaned_up.wrapping_add(scaled_down) > 0
+    let (unhealthy, error) = remove_unavailable(replica_sets, sum.max_scaled_down);
+    let spare = availability(deployment, replica_sets.active_old().chain(&replica_sets.new));
+    let mut budget = spare.total_scale_down_count;
+    let scaled = replica_sets.active_old().filter_map(|old| {
+        let cleaned = unhealthy.iter().find(|cleaned| cleaned.size.replica_set == old.metadata.name);
+        let from = cleaned.map_or(old.spec.replicas, |cleaned| cleaned.size.to);
+        let to = from - spend(&mut budget, from)?;
+        Some(SizeChange { from, ..SizeChange::of(old, to) })
+    });
+    let then = match error {
+        Some(_) => None,
+        None if spare.available <= spare.min_available => Some(DeploymentDecision::OldReplicaSetsKept(spare)),
+        None => Some(DeploymentDecision::OldReplicaSetsScaledDown { scaled: scaled.collect(), sum: spare }),
+    };
+    let first = (!unhealthy.is_empty() || error.is_some()).then_some(DeploymentDecision::OldReplicaSetsCleanedUp { sum, unhealthy, error });
+    first.into_iter().chain(then).collect()
 }
 
 /// Calculates how many old Pods can be removed without dropping below the minimum.
 ///
 /// With 10 replicas, maxUnavailable 2, 13 Pods in total and 3 new ones that are not available yet: 13 - (10 - 2) - 3 = 2.
-/// Subtracting the unavailable new Pods keeps a broken new version from replacing the old one. Part of
-/// `reconcileOldReplicaSets`.
-pub fn scale_down_sum(all_rss: &[Rc<ReplicaSet>], new_rs: &ReplicaSet, d: &Deployment) -> ScaleDownCalculation {
-    let replicas = d.spec.replicas;
-    let max_unavailable = max_unavailable_bound(d);
-    let min_available = replicas.wrapping_sub(max_unavailable.resolved);
-    let all_pods_count = get_replica_count_for_replica_sets(all_rss);
-    let (new_replicas, new_available) = (new_rs.spec.replicas, new_rs.status.available_replicas);
-    let new_unavailable = new_replicas.wrapping_sub(new_available);
-    let max_scaled_down = all_pods_count.wrapping_sub(min_available).wrapping_sub(new_unavailable);
+/// Subtracting the unavailable new Pods keeps a broken new version from replacing the old one.
+fn removable(deployment: &Deployment, replica_sets: &ReplicaSets) -> ScaleDownCalculation {
+    let of_new = availability(deployment, replica_sets.new.iter());
+    let new_replicas = total(replica_sets.new.iter(), |new| new.spec.replicas);
+    let (all_pods_count, new_unavailable) = (replica_sets.total(|each| each.spec.replicas), new_replicas.wrapping_sub(of_new.available));
     ScaleDownCalculation {
-        replicas,
-        max_unavailable,
-        min_available,
+        replicas: of_new.replicas,
+        max_unavailable: of_new.max_unavailable,
+        min_available: of_new.min_available,
         all_pods_count,
         new_replicas,
-        new_available,
+        new_available: of_new.available,
         new_unavailable,
-        max_scaled_down,
+        max_scaled_down: all_pods_count.wrapping_sub(of_new.min_available).wrapping_sub(new_unavailable),
     }
 }
 
-/// Scales down old ReplicaSets by their unavailable replicas. Returns the updated ReplicaSets, oldest first, and the number
-/// of replicas removed. Models `cleanupUnhealthyReplicas`.
-fn cleanup_unhealthy_replicas(
-    cluster: &mut Cluster,
-    mut old_rss: Vec<Rc<ReplicaSet>>,
-    d: &Deployment,
-    sum: ScaleDownCalculation,
-) -> Result<(Vec<Rc<ReplicaSet>>, i32), SyncError> {
-    let (resizes, error) = plan_cleanup_unhealthy_replicas(&mut old_rss, sum.max_scaled_down);
-    let available = |resize: &Resize| resize.replica_set.status.available_replicas;
-    let unhealthy: Vec<Unhealthy> = resizes.iter().map(|r| Unhealthy { size: r.size_change(), available: available(r) }).collect();
-    if !unhealthy.is_empty() || error.is_some() {
-        let decision = DeploymentDecision::OldReplicaSetsCleanedUp { sum, unhealthy, error: error.clone() };
-        record_decision(cluster, d, "cleanupUnhealthyReplicas", decision);
-    }
-    let mut total = 0i32;
-    for resize in &resizes {
-        let (_, updated) = scale_replica_set(cluster, &resize.replica_set, resize.to, d, false)?;
-        total = total.wrapping_add(resize.replica_set.spec.replicas.wrapping_sub(resize.to));
-        if let Some(old) = old_rss.iter_mut().find(|old| old.metadata.uid == updated.metadata.uid) {
-            *old = updated;
-        }
-    }
-    match error {
-        Some(error) => Err(SyncError::Other(error)),
-        None => Ok((old_rss, total)),
-    }
-}
-
-/// Chooses up to `max_cleanup_count` unavailable replicas to remove, from the oldest ReplicaSet on. Sorts `old_rss` by age.
-///
-/// Also returns upstream's error, which occurs if a ReplicaSet has more available replicas than desired ones, and ends the
-/// search. The pure half of `cleanupUnhealthyReplicas`.
-pub fn plan_cleanup_unhealthy_replicas(old_rss: &mut [Rc<ReplicaSet>], max_cleanup_count: i32) -> (Vec<Resize>, Option<String>) {
-    old_rss.sort_by(|a, b| by_creation_timestamp(a, b));
-    let mut resizes = Vec::new();
-    let mut total = 0i32;
-    for rs in old_rss.iter() {
-        if total >= max_cleanup_count {
-            break;
-        }
-        let (replicas, available) = (rs.spec.replicas, rs.status.available_replicas);
-        if replicas == 0 || replicas == available {
-            continue;
-        }
-        let count = max_cleanup_count.wrapping_sub(total).min(replicas.wrapping_sub(available));
-        let to = replicas.wrapping_sub(count);
-        if to > replicas {
+/// Chooses up to `budget` unavailable replicas. A ReplicaSet with more available replicas than desired ones ends the search with an error.
+fn remove_unavailable(replica_sets: &ReplicaSets, mut budget: i32) -> (Vec<Unhealthy>, Option<String>) {
+    let mut unhealthy = Vec::new();
+    for old in replica_sets.active_old() {
+        let (from, available) = (old.spec.replicas, old.status.available_replicas);
+        if budget > 0 && available > from {
             let message = "when cleaning up unhealthy replicas, got invalid request to scale down";
-            return (resizes, Some(format!("{message} {} {replicas} -> {to}", rs.metadata.key())));
+            return (unhealthy, Some(format!("{message} {} {from} -> {available}", old.metadata.key())));
         }
-        total = total.wrapping_add(count);
-        resizes.push(Resize { replica_set: rs.clone(), to });
+        let count = spend(&mut budget, from.wrapping_sub(available));
+        unhealthy.extend(count.map(|count| Unhealthy { size: SizeChange::of(old, from - count), available }));
     }
-    (resizes, None)
+    (unhealthy, None)
 }
 
-/// Scales down old ReplicaSets by available replicas. Returns the number removed. Models
-/// `scaleDownOldReplicaSetsForRollingUpdate`.
-fn scale_down_old_replica_sets_for_rolling_update(
-    cluster: &mut Cluster,
-    mut old_rss: Vec<Rc<ReplicaSet>>,
-    new_rs: &Rc<ReplicaSet>,
-    d: &Deployment,
-) -> Result<i32, SyncError> {
-    let (resizes, decision) = plan_scale_down_for_rolling_update(&mut old_rss, new_rs, d);
-    record_decision(cluster, d, "scaleDownOldReplicaSetsForRollingUpdate", decision);
-    let mut total = 0i32;
-    for resize in &resizes {
-        scale_replica_set(cluster, &resize.replica_set, resize.to, d, false)?;
-        total = total.wrapping_add(resize.replica_set.spec.replicas.wrapping_sub(resize.to));
-    }
-    Ok(total)
-}
-
-/// Chooses the available replicas to remove, from the oldest ReplicaSet on. Sorts `old_rss` by age.
-///
-/// With 10 replicas, maxUnavailable 2 and 10 available Pods: 10 - (10 - 2) = 2. The pure half of
-/// `scaleDownOldReplicaSetsForRollingUpdate`.
-pub fn plan_scale_down_for_rolling_update(
-    old_rss: &mut [Rc<ReplicaSet>],
-    new_rs: &Rc<ReplicaSet>,
-    d: &Deployment,
-) -> (Vec<Resize>, DeploymentDecision) {
-    let all_rss: Vec<_> = old_rss.iter().chain([new_rs]).cloned().collect();
-    let sum = availability_sum(&all_rss, d);
-    if sum.available <= sum.min_available {
-        return (Vec::new(), DeploymentDecision::OldReplicaSetsKept(sum));
-    }
-    old_rss.sort_by(|a, b| by_creation_timestamp(a, b));
-    let mut resizes = Vec::new();
-    let mut total = 0i32;
-    for rs in old_rss.iter().filter(|rs| rs.spec.replicas != 0) {
-        if total >= sum.total_scale_down_count {
-            break;
-        }
-        let count = rs.spec.replicas.min(sum.total_scale_down_count.wrapping_sub(total));
-        total = total.wrapping_add(count);
-        resizes.push(Resize { replica_set: rs.clone(), to: rs.spec.replicas.wrapping_sub(count) });
-    }
-    let scaled = resizes.iter().map(Resize::size_change).collect();
-    (resizes, DeploymentDecision::OldReplicaSetsScaledDown { sum, scaled })
+/// Takes as much as is wanted and left from a budget. Returns `None` if that is nothing.
+fn spend(budget: &mut i32, wanted: i32) -> Option<i32> {
+    Some(wanted.min(*budget)).filter(|&amount| amount > 0).inspect(|amount| *budget -= amount)
 }

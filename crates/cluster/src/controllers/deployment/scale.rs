@@ -1,155 +1,108 @@
 //! Scaling of a Deployment. During a rollout, all ReplicaSets are scaled in proportion, so that the rollout neither speeds
-//! up nor goes back. Models `scale` and `scaleReplicaSet` of pkg/controller/deployment/sync.go.
+//! up nor goes back.
 
-use super::decision::{DeploymentDecision, Share, SizeChange};
-use super::util::annotations::{replicas_annotations_need_update, set_replicas_annotations};
-use super::util::bounds::{is_rolling_update, max_surge, max_surge_bound};
-use super::util::proportion::{get_replica_set_fraction, get_replica_set_proportion};
-use super::util::replica_sets::{
-    ReplicaSets, by_creation_timestamp, by_size_newer, by_size_older, filter_active_replica_sets, find_active_or_latest,
-    get_replica_count_for_replica_sets, is_saturated,
-};
-use super::{record_decision, record_event};
-use crate::cluster::Cluster;
-use crate::controllers::{Controller, SyncError};
-use rollscope_api::deployment::Deployment;
+use super::annotations::{self, DESIRED_REPLICAS_ANNOTATION, MAX_REPLICAS_ANNOTATION};
+use super::bounds::{Bounds, ceiling};
+use super::decision::{DeploymentDecision, Fraction, Share, SizeChange};
+use super::replica_sets::{ReplicaSets, birth, is_active, total};
+use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::replica_set::ReplicaSet;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// A ReplicaSet and its new size.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Resize {
-    pub replica_set: Rc<ReplicaSet>,
-    pub to: i32,
+/// Returns a decision if `spec.replicas` has changed since a ReplicaSet with replicas was last scaled.
+pub fn detect(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
+    let replicas = deployment.spec.replicas;
+    replica_sets.all().filter(|each| is_active(each)).find_map(|active| {
+        let desired = annotations::size(active, DESIRED_REPLICAS_ANNOTATION).filter(|&desired| desired != replicas)?;
+        Some(DeploymentDecision::ScalingEvent { replica_set: active.metadata.name.clone(), desired, replicas })
+    })
 }
 
-impl Resize {
-    pub fn size_change(&self) -> SizeChange {
-        SizeChange { replica_set: self.replica_set.metadata.name.clone(), from: self.replica_set.spec.replicas, to: self.to }
+/// Decides the sizes of the ReplicaSets after the Deployment was scaled. Returns `None` if there is nothing to do.
+pub fn next_step(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
+    if let Some(only) = only_one_to_scale(replica_sets) {
+        let size = SizeChange::of(only, deployment.spec.replicas);
+        return (size.from != size.to).then_some(DeploymentDecision::OnlyReplicaSetScaled(size));
     }
+    let newest_first = replica_sets.active_old().rev();
+    if replica_sets.new.as_ref().is_some_and(|new| is_saturated(deployment, new)) {
+        return Some(DeploymentDecision::OldReplicaSetsNotNeeded { old: newest_first.map(|old| SizeChange::of(old, 0)).collect() });
+    }
+    let active = newest_first.chain(replica_sets.new.iter().filter(|new| is_active(new)));
+    (deployment.spec.strategy != DeploymentStrategy::Recreate).then(|| distribute(deployment, active.collect()))
 }
 
-/// The result of [`plan_scale`].
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ScalePlan {
-    /// In the order in which they are written.
-    pub resizes: Vec<Resize>,
-    /// Writes a ReplicaSet even if only its size annotations change.
-    pub force_update: bool,
-    /// `None` if there is nothing to do.
-    pub decision: Option<DeploymentDecision>,
+/// Returns the only ReplicaSet with replicas, or the newest one if none has any.
+pub fn only_one_to_scale(replica_sets: &ReplicaSets) -> Option<&Rc<ReplicaSet>> {
+    let mut active = replica_sets.all().filter(|each| is_active(each));
+    active.next().or(replica_sets.all().next_back()).filter(|_| active.next().is_none())
 }
 
-/// Scales the ReplicaSets after the Deployment was scaled. Models `scale`.
-pub(super) fn scale(cluster: &mut Cluster, d: &Deployment, replica_sets: &ReplicaSets) -> Result<(), SyncError> {
-    let plan = plan_scale(d, replica_sets);
-    if let Some(decision) = plan.decision {
-        record_decision(cluster, d, "scale", decision);
-    }
-    for resize in plan.resizes {
-        scale_replica_set(cluster, &resize.replica_set, resize.to, d, plan.force_update)?;
-    }
-    Ok(())
+/// Returns whether the new ReplicaSet was scaled for all replicas, has them, and all are available.
+pub fn is_saturated(deployment: &Deployment, new: &ReplicaSet) -> bool {
+    // Kubernetes parses 64 bits and compares the lower 32.
+    let scaled_for = new.metadata.annotation(DESIRED_REPLICAS_ANNOTATION).and_then(|text| Some(text.parse::<i64>().ok()? as i32));
+    [scaled_for, Some(new.spec.replicas), Some(new.status.available_replicas)] == [Some(deployment.spec.replicas); 3]
 }
 
-/// Returns the sizes that `scale` writes.
-pub fn plan_scale(d: &Deployment, replica_sets: &ReplicaSets) -> ScalePlan {
-    if let Some(replica_set) = find_active_or_latest(replica_sets) {
-        return plan_only_replica_set(Resize { replica_set, to: d.spec.replicas });
-    }
-    // While it looks for the only or latest ReplicaSet, upstream reverses this list. The order matters when ReplicaSets of
-    // equal size are scaled.
-    let mut old = replica_sets.old.clone();
-    old.sort_by(|a, b| by_creation_timestamp(b, a));
-    if is_saturated(d, replica_sets.new.as_deref()) {
-        let active = filter_active_replica_sets(&old).into_iter();
-        let resizes: Vec<Resize> = active.map(|replica_set| Resize { replica_set, to: 0 }).collect();
-        let old = resizes.iter().map(Resize::size_change).collect();
-        let decision = Some(DeploymentDecision::OldReplicaSetsNotNeeded { old });
-        return ScalePlan { resizes, force_update: false, decision };
-    }
-    if is_rolling_update(d) {
-        old.extend(replica_sets.new.clone());
-        return plan_proportional_scaling(d, &old);
-    }
-    ScalePlan::default()
-}
-
-fn plan_only_replica_set(resize: Resize) -> ScalePlan {
-    let size = resize.size_change();
-    if size.from == size.to {
-        return ScalePlan::default();
-    }
-    ScalePlan { resizes: vec![resize], force_update: false, decision: Some(DeploymentDecision::OnlyReplicaSetScaled(size)) }
-}
-
-/// Distributes `spec.replicas` + maxSurge over all ReplicaSets. The last part of `scale`.
-///
-/// Example: a Deployment with maxSurge 3 is scaled from 10 to 15 replicas, while its ReplicaSets have 8 and 5. There are 18
-/// - 13 = 5 replicas to add: 3 for the first ReplicaSet and 2 for the second.
-fn plan_proportional_scaling(d: &Deployment, all_rss: &[Rc<ReplicaSet>]) -> ScalePlan {
-    let replicas = d.spec.replicas;
-    let mut active = filter_active_replica_sets(all_rss);
-    let all_replicas = get_replica_count_for_replica_sets(&active);
-    let allowed_size = if replicas > 0 { replicas.wrapping_add(max_surge(d)) } else { 0 };
-    let to_add = allowed_size.wrapping_sub(all_replicas);
+/// Puts the largest ReplicaSet first. Of equal ones, the newest gains first and the oldest loses first.
+pub fn sort_by_size(replica_sets: &mut [&Rc<ReplicaSet>], to_add: i32) {
     match to_add {
-        1.. => active.sort_by(|a, b| by_size_newer(a, b)),
+        1.. => replica_sets.sort_by_key(|&each| Reverse((each.spec.replicas, birth(each)))),
         0 => {}
-        ..0 => active.sort_by(|a, b| by_size_older(a, b)),
+        ..0 => replica_sets.sort_by_key(|&each| (Reverse(each.spec.replicas), birth(each))),
     }
-
-    let mut added = 0i32;
-    let mut shares: Vec<Share> = Vec::new();
-    for rs in &active {
-        let from = rs.spec.replicas;
-        let proportion = get_replica_set_proportion(rs, d, to_add, added);
-        let size = SizeChange { replica_set: rs.metadata.name.clone(), from, to: from.wrapping_add(proportion) };
-        let (fraction, allowed) = (get_replica_set_fraction(rs, d), to_add.wrapping_sub(added));
-        shares.push(Share { size, fraction, allowed, proportion, leftover: 0 });
-        added = added.wrapping_add(proportion);
-    }
-    if let Some(first) = shares.first_mut().filter(|_| to_add != 0) {
-        first.leftover = to_add.wrapping_sub(added);
-        first.size.to = first.size.to.wrapping_add(first.leftover).max(0);
-    }
-    let resizes = active.into_iter().zip(&shares).map(|(replica_set, share)| Resize { replica_set, to: share.size.to }).collect();
-    let max_surge = max_surge_bound(d);
-    let decision = DeploymentDecision::ProportionalScaling { replicas, max_surge, allowed_size, all_replicas, to_add, shares };
-    ScalePlan { resizes, force_update: true, decision: Some(decision) }
 }
 
-/// Returns the ReplicaSet with its new size, or `None` if there is nothing to write. Without `force_update`, does not write
-/// annotations alone. The pure half of `scaleReplicaSet`.
-pub fn scaled_replica_set(rs: &ReplicaSet, new_scale: i32, d: &Deployment, force_update: bool) -> Option<ReplicaSet> {
-    let desired = d.spec.replicas;
-    let max = || desired.wrapping_add(max_surge(d));
-    if rs.spec.replicas == new_scale && !(force_update && replicas_annotations_need_update(rs, desired, max())) {
-        return None;
-    }
-    let mut scaled = rs.clone();
-    scaled.spec.replicas = new_scale;
-    set_replicas_annotations(&mut scaled, desired, max());
-    Some(scaled)
+/// Returns the change that keeps a ReplicaSet's share, as far as the part of `to_add` that is `left` allows.
+///
+/// Example: a Deployment with maxSurge 3 is scaled from 10 to 15 replicas, while its ReplicaSets have 8 and 5. There can be 18 Pods now
+/// instead of 13. The first ReplicaSet gets round(8 * 18 / 13) - 8 = 3 more, and the second round(5 * 18 / 13) - 5 = 2 more.
+pub fn share(deployment: &Deployment, replica_set: &ReplicaSet, to_add: i32, left: i32) -> Share {
+    let (size, max_replicas) = (replica_set.spec.replicas, ceiling(&deployment.spec));
+    // Without the annotation, the current number of replicas serves as an estimate.
+    let estimates = annotations::size(replica_set, MAX_REPLICAS_ANNOTATION).into_iter().chain([deployment.status.replicas]);
+    let max_replicas_before = estimates.filter(|_| deployment.spec.replicas != 0).find(|&before| before != 0);
+    let in_proportion = match max_replicas_before {
+        Some(before) => divide_and_round(size.wrapping_mul(max_replicas), before),
+        None if deployment.spec.replicas == 0 => 0,
+        None => size,
+    };
+    let fraction = in_proportion.wrapping_sub(size);
+    let proportion = match to_add {
+        _ if [size, to_add, left].contains(&0) => 0,
+        1.. => fraction.min(left),
+        _ => fraction.max(left),
+    };
+    let (size, fraction) =
+        (SizeChange::of(replica_set, size.wrapping_add(proportion)), Fraction { max_replicas, max_replicas_before, fraction });
+    Share { size, fraction, allowed: left, proportion, leftover: 0 }
 }
 
-/// Scales a ReplicaSet and sets its size annotations. Returns whether its size changed, and the updated ReplicaSet. Models
-/// `scaleReplicaSet`.
-pub(super) fn scale_replica_set(
-    cluster: &mut Cluster,
-    rs: &Rc<ReplicaSet>,
-    new_scale: i32,
-    d: &Deployment,
-    force_update: bool,
-) -> Result<(bool, Rc<ReplicaSet>), SyncError> {
-    let Some(scaled) = scaled_replica_set(rs, new_scale, d, force_update) else { return Ok((false, rs.clone())) };
-    let old_scale = rs.spec.replicas;
-    let updated = cluster.update_replica_set(Controller::Deployment, scaled)?;
-    if old_scale == new_scale {
-        return Ok((false, updated));
+/// Distributes `spec.replicas` + maxSurge over the ReplicaSets that have replicas. The first one gets what rounding leaves over.
+fn distribute(deployment: &Deployment, mut active: Vec<&Rc<ReplicaSet>>) -> DeploymentDecision {
+    let replicas = deployment.spec.replicas;
+    let allowed_size = if replicas > 0 { ceiling(&deployment.spec) } else { 0 };
+    let all_replicas = total(active.iter().copied(), |each| each.spec.replicas);
+    let to_add = allowed_size.wrapping_sub(all_replicas);
+    sort_by_size(&mut active, to_add);
+    let (mut shares, mut left) = (Vec::new(), to_add);
+    for replica_set in active {
+        let share = share(deployment, replica_set, to_add, left);
+        left = left.wrapping_sub(share.proportion);
+        shares.push(share);
     }
-    let operation = if old_scale < new_scale { "up" } else { "down" };
-    let message = format!("Scaled {operation} replica set {} from {old_scale} to {new_scale}", rs.metadata.name);
-    record_event(cluster, d, "Normal", "ScalingReplicaSet", message);
-    Ok((true, updated))
+    if let Some(first) = shares.first_mut() {
+        (first.leftover, first.size.to) = (left, first.size.to.wrapping_add(left).max(0));
+    }
+    let max_surge = Bounds::of(&deployment.spec).max_surge;
+    DeploymentDecision::ProportionalScaling { replicas, max_surge, allowed_size, all_replicas, to_add, shares }
+}
+
+/// Rounds half away from zero, with the same results as Kubernetes' division in floating point.
+fn divide_and_round(dividend: i32, divisor: i32) -> i32 {
+    let (dividend, divisor) = (i64::from(dividend), i64::from(divisor));
+    let magnitude = (2 * dividend.abs() + divisor.abs()) / (2 * divisor.abs());
+    (magnitude * dividend.signum() * divisor.signum()) as i32
 }

@@ -1,7 +1,8 @@
 //! Deletion in the background, in the foreground and with orphans, and Pods whose owner does not exist.
 
 use super::*;
-use crate::cluster::ClusterConfig;
+use crate::apiserver::request::DeleteOptions;
+use crate::cluster::{Cluster, ClusterConfig};
 use crate::time::SimTime;
 use rollscope_api::meta::OwnerReference;
 use rollscope_api::pod::Pod;
@@ -45,6 +46,10 @@ fn delete(cluster: &mut Cluster, propagation: Propagation) {
     cluster.settle();
 }
 
+fn replace(cluster: &mut Cluster, pod: &Object) {
+    cluster.api_update(Resource::Pods, "default", &pod.metadata().name, &pod.to_value(), false).expect("only the owners change");
+}
+
 fn pods(cluster: &Cluster) -> Vec<Rc<Pod>> {
     cluster.store().pods().cloned().collect()
 }
@@ -61,7 +66,7 @@ fn background_deletion_deletes_the_owner_before_its_pods() {
     assert!(pods(&cluster).iter().all(|pod| pod.metadata.deletion_timestamp.is_some()));
     advance(&mut cluster, 1);
     assert_eq!(pods(&cluster), []);
-    assert!(!cluster.garbage.has_work());
+    assert_eq!(cluster.next_due(), None);
 }
 
 #[test]
@@ -84,7 +89,7 @@ fn foreground_deletion_does_not_wait_for_released_pods() {
         assert!(replica_set_exists(&cluster));
         let mut released = pod.clone();
         released.metadata_mut().owner_references.clear();
-        cluster.replace_object(Resource::Pods, &pod, released);
+        replace(&mut cluster, &released);
         cluster.settle();
     }
     assert!(!replica_set_exists(&cluster));
@@ -117,7 +122,7 @@ fn a_pod_with_another_owner_survives() {
     };
     // Garbage collection deletes the second Pod, too, but later in the same run. Until then it counts as an owner.
     owned.metadata_mut().owner_references.push(owner.clone());
-    cluster.replace_object(Resource::Pods, &pod, owned);
+    replace(&mut cluster, &owned);
     delete(&mut cluster, Propagation::Background);
     advance(&mut cluster, 60);
     let left = pods(&cluster);

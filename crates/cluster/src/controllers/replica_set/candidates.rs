@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug, Default)]
-pub struct CandidateIndex {
+pub(super) struct CandidateIndex {
     /// Nodes are numbered as they appear. Unbound Pods count as being on the node with the empty name.
     node_numbers: BTreeMap<EcoString, usize>,
     groups: BTreeMap<GroupKey, BTreeMap<BucketKey, Bucket>>,
@@ -195,7 +195,7 @@ impl Spread {
 
 #[cfg(test)]
 mod tests {
-    use super::super::ranking::{POD_DELETION_COST, sort_for_deletion};
+    use super::super::ranking::{POD_DELETION_COST, first_for_deletion};
     use super::*;
     use crate::random::Random;
     use rollscope_api::pod::{ContainerState, ContainerStatus, PodCondition, PodPhase};
@@ -246,9 +246,8 @@ mod tests {
             let (count, now) = (1 + random.below(20) as usize, SimTime::from_millis(18_000 + random.below(30_000)));
             let Some(first) = index.rank_by(|_| true).first(|_| true, count, now) else { continue };
             let rank = |pod: &Pod| pods.iter().filter(|other| other.node_name == pod.node_name).count() as i32;
-            let mut all: Vec<_> = pods.iter().map(|pod| Candidate { rank: rank(pod), ..Candidate::new(pod) }).collect();
-            sort_for_deletion(&mut all, usize::MAX, now);
-            assert_eq!(first, all[..count], "seed {seed}");
+            let all: Vec<_> = pods.iter().map(|pod| Candidate { rank: rank(pod), ..Candidate::new(pod) }).collect();
+            assert_eq!(first, first_for_deletion(&all, count, now), "seed {seed}");
             answered += 1;
         }
         assert!(answered > SEEDS / 2 && answered < SEEDS, "the index answered {answered} times");

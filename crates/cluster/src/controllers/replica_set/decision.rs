@@ -20,9 +20,7 @@ pub enum ReplicaSetDecision {
         succeeded: i32,
     },
     /// The API server refused a Pod, so no further batch of creations starts.
-    CreationRefused {
-        message: String,
-    },
+    CreationRefused { message: String },
     /// There were too many Pods.
     PodsDeleted {
         /// `spec.replicas`.
@@ -36,17 +34,10 @@ pub enum ReplicaSetDecision {
         /// In the order in which they were chosen.
         victims: Vec<Victim>,
     },
-    DeletionRefused {
-        message: String,
-    },
     /// A Pod without an owner matched the selector.
-    Adopted {
-        pod: EcoString,
-    },
+    Adopted { pod: EcoString },
     /// A Pod no longer matched the selector.
-    Released {
-        pod: EcoString,
-    },
+    Released { pod: EcoString },
     StatusUpdated {
         /// Pods that have not ended and are not being deleted.
         replicas: i32,
@@ -56,6 +47,19 @@ pub enum ReplicaSetDecision {
         available: i32,
         terminating: i32,
     },
+}
+
+impl ReplicaSetDecision {
+    /// Returns the name of the function in Kubernetes that makes this decision.
+    pub(crate) fn function(&self) -> &'static str {
+        match self {
+            Self::ExpectationsPending => "syncReplicaSet",
+            Self::PodsCreated { .. } | Self::PodsDeleted { .. } => "manageReplicas",
+            Self::CreationRefused { .. } => "slowStartBatch",
+            Self::Adopted { .. } | Self::Released { .. } => "ClaimPods",
+            Self::StatusUpdated { .. } => "updateReplicaSetStatus",
+        }
+    }
 }
 
 /// A Pod chosen for deletion.

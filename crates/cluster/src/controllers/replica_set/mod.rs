@@ -1,19 +1,101 @@
-//! The ReplicaSet controller. Models pkg/controller/replicaset of Kubernetes 1.36, function for function, and the parts of
-//! pkg/controller that it uses. Leaves out namespaces that are being deleted.
+//! The ReplicaSet controller: keeps the number of a ReplicaSet's Pods at `spec.replicas`.
+//!
+//! Corresponds to pkg/controller/replicaset of Kubernetes 1.36. `sync.rs` writes; the other files are rules that only read. Leaves out
+//! namespaces that are being deleted.
 
-pub(super) mod candidates;
-mod claim;
-pub(super) mod consistency;
-mod controller;
+mod candidates;
+mod census;
 pub mod decision;
-pub mod go_sort;
-pub(super) mod handlers;
-mod manage_replicas;
 pub mod ranking;
-mod slow_start;
 mod status;
+mod sync;
 mod victims;
 
-pub(crate) use controller::process_next_work_item;
-pub use manage_replicas::pods_prefix;
-pub use victims::deletion_order;
+pub use sync::pods_prefix;
+
+use super::caches::Caches;
+use super::ownership::wake_owners;
+use super::workqueue::WorkQueue;
+use crate::apiserver::clients::ReplicaSetClient;
+use crate::apiserver::store::{Change, Key};
+use crate::object::Resource;
+use crate::time::SimTime;
+use candidates::CandidateIndex;
+use census::Census;
+use decision::{ReplicaSetDecision, Victim};
+use rollscope_api::pod::Pod;
+use rollscope_api::replica_set::ReplicaSet;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use sync::{Sync, Written};
+use victims::Selection;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReplicaSetController {
+    /// The last writes for each ReplicaSet. They only matter if changes are delivered with a delay.
+    written: BTreeMap<Key, Written>,
+    candidates: CandidateIndex,
+}
+
+impl ReplicaSetController {
+    /// Adds the ReplicaSets that a change concerns to the queue.
+    pub(super) fn on_change(&mut self, change: &Change, caches: &Caches, queue: &mut WorkQueue, now: SimTime) {
+        if change.resource == Resource::ReplicaSets {
+            return queue.add(change.key());
+        }
+        let [old, new] = <[_; 2]>::from(change.of::<Pod>()).map(|pod| pod.map(AsRef::as_ref));
+        self.candidates.update(old, new);
+        let mut wake = |pods: [Option<&Pod>; 2]| {
+            wake_owners::<ReplicaSet>(pods.map(|pod| Some(&pod?.metadata)), |owner| &owner.spec.selector, caches, queue);
+        };
+        match (old, new) {
+            // A terminating Pod counts as gone, so that it is replaced at once.
+            (Some(old), Some(new)) if new.metadata.deletion_timestamp.is_some() => {
+                wake([Some(new), None]);
+                wake([Some(old).filter(|old| old.metadata.labels != new.metadata.labels), None]);
+            }
+            (Some(old), Some(new)) if new.is_ready() && !old.is_ready() => {
+                wake([Some(old), Some(new)]);
+                if let Some(owner) = caches.controller_of::<ReplicaSet>(&new.metadata) {
+                    queue.add_after(&owner.metadata.key(), now, Duration::from_secs(owner.spec.min_ready_seconds.try_into().unwrap_or(0)));
+                }
+            }
+            _ => wake([old, new]),
+        }
+    }
+
+    /// Claims Pods, creates or deletes some, and updates the status. A sync that fails is retried with a back-off, without a limit.
+    pub(super) fn sync(
+        &mut self,
+        key: &Key,
+        caches: &Caches,
+        queue: &mut WorkQueue,
+        client: ReplicaSetClient<'_>,
+    ) -> Vec<ReplicaSetDecision> {
+        let now = client.now();
+        if self.written.get(key).is_some_and(|written| written.counted > caches.version) {
+            queue.add_rate_limited(key, now);
+            return Vec::new();
+        }
+        let Some(replica_set) = caches.get::<ReplicaSet>(key) else {
+            self.written.remove(key);
+            queue.forget(key);
+            return Vec::new();
+        };
+        let written = self.written.entry(key.clone()).or_default();
+        let selection = Selection { replica_set, caches, candidates: &self.candidates, now };
+        let mut sync = Sync { replica_set, caches, client, written, decisions: Vec::new() };
+        match sync.run(&selection) {
+            Ok(next_check) => {
+                queue.forget(key);
+                next_check.into_iter().for_each(|delay| queue.add_after(key, now, delay));
+            }
+            Err(_) => drop(queue.add_rate_limited(key, now)),
+        }
+        sync.decisions
+    }
+
+    pub(super) fn deletion_order(&self, replica_set: &ReplicaSet, caches: &Caches, now: SimTime) -> Vec<Victim> {
+        Selection { replica_set, caches, candidates: &self.candidates, now }.rank_all(&Census::default())
+    }
+}

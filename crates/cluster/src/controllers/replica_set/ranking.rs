@@ -3,10 +3,11 @@
 //! Models `ActivePodsWithRanks` of pkg/controller/controller_utils.go.
 
 use super::decision::RankingRule;
-use super::go_sort;
+use crate::sort;
 use crate::time::SimTime;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
+use std::cmp::Ordering;
 
 /// Models `PodDeletionCost`.
 pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
@@ -68,56 +69,33 @@ pub fn deletion_cost(text: &str) -> i32 {
     if well_formed { text.parse().unwrap_or(0) } else { 0 }
 }
 
-/// Moves the `count` Pods that are deleted first to the front, in order. Models `sort.Sort(ActivePodsWithRanks)`.
-pub fn sort_for_deletion(candidates: &mut [Candidate], count: usize, now: SimTime) {
-    go_sort::sort_first(candidates, count, |a, b| less(a, b, now).is_some());
+/// Returns the `count` Pods that are deleted first, in order.
+pub fn first_for_deletion(candidates: &[Candidate], count: usize, now: SimTime) -> Vec<Candidate> {
+    sort::first(candidates, count, &|a, b| less(a, b, now).is_some())
 }
 
-/// Returns the rule by which `a` is deleted before `b`, if there is one. Models `ActivePodsWithRanks.Less`.
+/// Returns the rule by which `a` is deleted before `b`, if there is one. The first criterion in which they differ decides.
 pub fn less(a: &Candidate, b: &Candidate, now: SimTime) -> Option<RankingRule> {
-    if a.assigned != b.assigned {
-        return (!a.assigned).then_some(RankingRule::Unassigned);
-    }
-    if a.phase != b.phase {
-        return (a.phase < b.phase).then_some(RankingRule::Phase);
-    }
-    if a.ready != b.ready {
-        return (!a.ready).then_some(RankingRule::NotReady);
-    }
-    if a.deletion_cost != b.deletion_cost {
-        return (a.deletion_cost < b.deletion_cost).then_some(RankingRule::DeletionCost(a.deletion_cost, b.deletion_cost));
-    }
-    if a.rank != b.rank {
-        return (a.rank > b.rank).then_some(RankingRule::DoubledUp(a.rank, b.rank));
-    }
-    if a.ready && b.ready && a.ready_since != b.ready_since {
-        let (Some(since_a), Some(since_b)) = (a.ready_since, b.ready_since) else {
-            // A missing time counts as the latest.
-            return a.ready_since.is_none().then_some(RankingRule::ReadyTime(-1, -1));
-        };
-        return less_by_age((a, since_a), (b, since_b), now, RankingRule::ReadyTime);
-    }
-    if a.restarts != b.restarts {
-        return (a.restarts > b.restarts).then_some(RankingRule::Restarts(a.restarts, b.restarts));
-    }
-    if a.created != b.created {
-        return less_by_age((a, a.created), (b, b.created), now, RankingRule::CreationTime);
-    }
-    None
-}
-
-/// Compares the binary logarithms of two ages, and the UIDs if they are equal. Models `logarithmicRankDiff`.
-fn less_by_age(
-    (a, since_a): (&Candidate, i64),
-    (b, since_b): (&Candidate, i64),
-    now: SimTime,
-    rule: fn(i32, i32) -> RankingRule,
-) -> Option<RankingRule> {
-    let (rank_a, rank_b) = (age_rank(since_a, now), age_rank(since_b, now));
-    if rank_a == rank_b {
-        return (a.uid < b.uid).then_some(RankingRule::Uid);
-    }
-    (rank_a < rank_b).then_some(rule(rank_a, rank_b))
+    // Two different times of the same order of magnitude leave the choice to the UIDs, and not to the next criterion.
+    let by_age = |times: [Option<i64>; 2], rule: fn(i32, i32) -> RankingRule| match times.map(|time| Some(age_rank(time?, now))) {
+        _ if times[0] == times[1] => (Ordering::Equal, RankingRule::Tie),
+        [Some(first), Some(second)] if first == second => (a.uid.cmp(&b.uid), RankingRule::Uid),
+        [Some(first), Some(second)] => (first.cmp(&second), rule(first, second)),
+        // A missing time counts as the latest.
+        [first, second] => (first.cmp(&second), rule(-1, -1)),
+    };
+    let criteria = [
+        (a.assigned.cmp(&b.assigned), RankingRule::Unassigned),
+        (a.phase.cmp(&b.phase), RankingRule::Phase),
+        (a.ready.cmp(&b.ready), RankingRule::NotReady),
+        (a.deletion_cost.cmp(&b.deletion_cost), RankingRule::DeletionCost(a.deletion_cost, b.deletion_cost)),
+        (b.rank.cmp(&a.rank), RankingRule::DoubledUp(a.rank, b.rank)),
+        by_age([a, b].map(|pod| pod.ready_since.filter(|_| pod.ready)), RankingRule::ReadyTime),
+        (b.restarts.cmp(&a.restarts), RankingRule::Restarts(a.restarts, b.restarts)),
+        by_age([Some(a.created), Some(b.created)], RankingRule::CreationTime),
+    ];
+    let (order, rule) = criteria.into_iter().find(|(order, _)| order.is_ne())?;
+    order.is_lt().then_some(rule)
 }
 
 pub(super) fn age_rank(since: i64, now: SimTime) -> i32 {

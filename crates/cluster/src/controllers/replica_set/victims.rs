@@ -1,70 +1,67 @@
-//! Chooses the Pods to delete when a ReplicaSet is scaled down, by the rules in `ranking.rs`.
-//!
-//! Models `getPodsToDelete`, `getPodsRankedByRelatedPodsOnSameNode` and `getIndirectlyRelatedPods` of replica_set.go.
+//! Chooses the Pods to delete when a ReplicaSet is scaled down, by the rules in `ranking.rs`. Corresponds to `getPodsToDelete`.
 
-use super::candidates::Ranks;
-use super::claim::{ClaimedPods, owns};
+use super::candidates::{CandidateIndex, Ranks};
+use super::census::{Census, owns};
 use super::decision::{RankingRule, Victim};
-use super::ranking::{Candidate, less, sort_for_deletion};
-use crate::cluster::Cluster;
-use crate::controllers::Controller;
-use crate::controllers::state::ControllerState;
+use super::ranking::{Candidate, first_for_deletion, less};
+use crate::controllers::caches::{Caches, GroupKey};
 use crate::time::SimTime;
-use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
-use std::rc::Rc;
 
-/// Models `getPodsToDelete`.
-pub(super) fn get_pods_to_delete(cluster: &Cluster, rs: &ReplicaSet, pods: &ClaimedPods, diff: usize) -> Vec<Victim> {
-    let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
-    let cached = &state.caches.pods;
-    if diff >= pods.active as usize {
-        return pods.active_pods(cached, rs).iter().map(|pod| victim(pod, None)).collect();
-    }
-    let ranks = rank_by_related_pods(state, rs);
-    // Include the first Pod that stays: the last victim's reason is a comparison with it.
-    let count = diff + 1;
-    // The index may not show yet that Pods were adopted.
-    let indexed = if pods.has_adopted() { None } else { ranks.first(|group| owns(rs, group), count, now) };
-    let sorted = indexed.unwrap_or_else(|| sort_active_pods(&pods.active_pods(cached, rs), &ranks, count, now));
-    with_rules(&sorted, now).take(diff).map(|(uid, because)| victim(pods.get(uid, cached, rs), because)).collect()
+/// Everything that the choice depends on.
+pub(super) struct Selection<'a> {
+    pub(super) replica_set: &'a ReplicaSet,
+    pub(super) caches: &'a Caches,
+    pub(super) candidates: &'a CandidateIndex,
+    pub(super) now: SimTime,
 }
 
-/// Returns all of a ReplicaSet's active Pods in the order in which scaling down would delete them now.
-pub fn deletion_order(cluster: &Cluster, rs: &ReplicaSet) -> Vec<Victim> {
-    let (state, now) = (cluster.controller(Controller::ReplicaSet), cluster.now());
-    let (pods, cached) = (ClaimedPods::default(), &state.caches.pods);
-    let sorted = sort_active_pods(&pods.active_pods(cached, rs), &rank_by_related_pods(state, rs), usize::MAX, now);
-    with_rules(&sorted, now).map(|(uid, because)| victim(pods.get(uid, cached, rs), because)).collect()
+impl Selection<'_> {
+    pub(super) fn choose(&self, pods: &Census, count: usize) -> Vec<Victim> {
+        if count >= pods.active as usize {
+            return pods.active_pods(self.replica_set, &self.caches.pods).iter().map(|pod| victim(pod, None)).collect();
+        }
+        let ranks = self.ranks();
+        // Include the first Pod that stays: the last victim's reason is a comparison with it.
+        let from_index = || ranks.first(|group| owns(self.replica_set, group), count + 1, self.now);
+        // The index does not show yet that Pods were adopted.
+        let sorted = pods.adopted.is_empty().then(from_index).flatten().unwrap_or_else(|| self.sort(pods, &ranks, count + 1));
+        self.with_reasons(pods, &sorted).take(count).collect()
+    }
+
+    pub(super) fn rank_all(&self, pods: &Census) -> Vec<Victim> {
+        self.with_reasons(pods, &self.sort(pods, &self.ranks(), usize::MAX)).collect()
+    }
+
+    fn sort(&self, pods: &Census, ranks: &Ranks<'_>, count: usize) -> Vec<Candidate> {
+        let candidates: Vec<_> = pods.active_pods(self.replica_set, &self.caches.pods).iter().map(|pod| ranks.candidate(pod)).collect();
+        first_for_deletion(&candidates, count, self.now)
+    }
+
+    /// Gives each Pod the rule that ranks it before the next one.
+    fn with_reasons(&self, pods: &Census, sorted: &[Candidate]) -> impl Iterator<Item = Victim> {
+        let rules = sorted.windows(2).map(|pair| Some(less(&pair[0], &pair[1], self.now).unwrap_or(RankingRule::Tie)));
+        sorted.iter().zip(rules.chain([None])).map(|(candidate, because)| {
+            let cached = self.caches.pods.groups_of(self.replica_set.metadata.uid).find_map(|(_, group)| group.pods.get(&candidate.uid));
+            let pod = cached.or_else(|| pods.adopted.iter().find(|pod| pod.metadata.uid == candidate.uid));
+            victim(pod.expect("an active Pod is either cached or adopted"), because)
+        })
+    }
+
+    /// Counts the active Pods on each node that ReplicaSets with the same owner select, whoever owns these Pods. A ReplicaSet without an
+    /// owner has no related Pods, not even its own.
+    fn ranks(&self) -> Ranks<'_> {
+        let owner = |replica_set: &ReplicaSet| replica_set.metadata.controller_of().map(|owner| owner.uid);
+        let own = owner(self.replica_set);
+        let siblings: Vec<_> = self.caches.list::<ReplicaSet>().filter(|other| own.is_some() && owner(other) == own).collect();
+        let selects = |sibling: &ReplicaSet, group: &GroupKey| {
+            sibling.metadata.namespace == group.namespace && sibling.spec.selector.matches(&group.labels)
+        };
+        self.candidates.rank_by(|group| siblings.iter().any(|sibling| selects(sibling, group)))
+    }
 }
 
 fn victim(pod: &Pod, because: Option<RankingRule>) -> Victim {
     Victim { key: pod.metadata.key(), pod: pod.metadata.name.clone(), because }
-}
-
-/// Only the first `count` candidates are in order.
-fn sort_active_pods(pods: &[Rc<Pod>], ranks: &Ranks<'_>, count: usize, now: SimTime) -> Vec<Candidate> {
-    let mut candidates: Vec<_> = pods.iter().map(|pod| ranks.candidate(pod)).collect();
-    sort_for_deletion(&mut candidates, count, now);
-    candidates
-}
-
-/// Pairs each Pod with the rule that ranks it before the next one.
-fn with_rules(sorted: &[Candidate], now: SimTime) -> impl Iterator<Item = (Uid, Option<RankingRule>)> {
-    let rules = sorted.windows(2).map(move |pair| Some(less(&pair[0], &pair[1], now).unwrap_or(RankingRule::Tie)));
-    sorted.iter().map(|candidate| candidate.uid).zip(rules.chain([None]))
-}
-
-/// Counts the active Pods on each node that belong to ReplicaSets with the same owner. Models `getIndirectlyRelatedPods` and
-/// `getPodsRankedByRelatedPodsOnSameNode`.
-///
-/// Like upstream, matches Pods by selector, whoever owns them. A ReplicaSet without an owner has no related Pods, not even
-/// its own.
-fn rank_by_related_pods<'a>(state: &'a ControllerState, rs: &ReplicaSet) -> Ranks<'a> {
-    let owner = |rs: &ReplicaSet| rs.metadata.controller_of().map(|owner| owner.uid);
-    let related: Vec<_> = state.caches.replica_sets.values().filter(|other| owner(rs).is_some() && owner(other) == owner(rs)).collect();
-    state
-        .candidates
-        .rank_by(|group| related.iter().any(|rs| rs.metadata.namespace == group.namespace && rs.spec.selector.matches(&group.labels)))
 }

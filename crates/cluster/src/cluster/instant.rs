@@ -1,0 +1,130 @@
+//! The order in which things happen within an instant, and how time passes from one instant to the next.
+//!
+//! In a real cluster, everything that is due at the same time races. Here, the first of these that has something to do runs
+//! next, until none of them has:
+//!
+//! 1. delivery of changes that were delayed by a failure,
+//! 2. all node events, in order of Pod creation,
+//! 3. garbage collection,
+//! 4. one action of the node controllers (node lifecycle and taint eviction),
+//! 5. one sync, of the first controller that has a key in its queue.
+//!
+//! Each of them is a step, which runs to its end. Requests of kubectl are served between steps. After each write of a controller, the
+//! scheduler binds new Pods and the kubelets accept them. After each step, the controllers receive its changes.
+
+use super::Cluster;
+use crate::apiserver::ApiServer;
+use crate::apiserver::clients::{CollectorClient, KubeletClient, SchedulerClient};
+use crate::apiserver::store::{Change, Key};
+use crate::kubelet::Kubelets;
+use crate::object::{Object, Resource};
+use crate::scheduler::Scheduler;
+use crate::time::SimTime;
+use crate::trace::{Decision, Step, StepKind};
+
+impl Cluster {
+    /// Moves the clock to the next step that is due by `until` and runs it. Without one, moves the clock to `until` and
+    /// returns `None`.
+    pub fn step(&mut self, until: SimTime) -> Option<Step> {
+        loop {
+            if let Some(step) = self.step_now() {
+                return Some(step);
+            }
+            let due = self.next_due().filter(|&due| due <= until);
+            self.server.advance_to(due.unwrap_or(until));
+            due?;
+        }
+    }
+
+    /// Runs all steps that are due now.
+    pub fn settle(&mut self) -> Vec<Step> {
+        std::iter::from_fn(|| self.step_now()).collect()
+    }
+
+    /// Returns the time of the next step, which may be now. `None` means that nothing happens without new input.
+    pub fn next_due(&self) -> Option<SimTime> {
+        let controllers = self.controllers.iter().map(|controller| controller.next_due());
+        let others = [self.garbage.has_work().then_some(SimTime::START), self.kubelets.next_due(), self.node_controllers.next_due()];
+        controllers.chain(others).flatten().min().map(|due| due.max(self.now()))
+    }
+
+    /// Writes between two steps, and lets all components see the changes.
+    pub(super) fn write<T>(&mut self, request: impl FnOnce(&mut ApiServer) -> T) -> T {
+        let response = request(&mut self.server);
+        self.publish();
+        response
+    }
+
+    /// Lets all components see the latest changes.
+    pub(super) fn publish(&mut self) {
+        place_pods(&mut self.server, &mut self.scheduler, &mut self.kubelets);
+        let now = self.now();
+        for change in self.server.read(&mut self.watch) {
+            self.garbage.on_change(self.server.store(), change);
+            self.node_controllers.on_change(change);
+            self.controllers.iter_mut().for_each(|controller| controller.receive(change, now));
+        }
+    }
+
+    fn step_now(&mut self) -> Option<Step> {
+        let mut watch = self.server.watch();
+        let (kind, key, decisions) = self.run_first_phase()?;
+        self.publish();
+        if let StepKind::Sync(controller) = kind {
+            self.controllers[controller as usize].restart_if_crashed(self.server.store(), self.server.now());
+        }
+        let mut changes = self.server.read(&mut watch).iter().filter(is_part_of_rollout);
+        // Kubelets remove Pods that have ended. That does not count as an action.
+        let acted = kind != StepKind::NodeEvents && changes.clone().any(is_action);
+        Some(Step { at: self.now(), kind, key, decisions, acted, changed: changes.next().is_some() })
+    }
+
+    /// Runs the first phase that has something to do. Returns its kind, and the key and the decisions if it is a sync.
+    fn run_first_phase(&mut self) -> Option<(StepKind, Key, Vec<Decision>)> {
+        let Cluster { server, scheduler, kubelets, garbage, node_controllers, controllers, .. } = self;
+        let now = server.now();
+        let phase = |kind| Some((kind, Key::new(), Vec::new()));
+        if controllers.iter_mut().fold(false, |delivered, controller| controller.advance_to(now) | delivered) {
+            return phase(StepKind::Delivery);
+        }
+        if kubelets.run_due(&mut KubeletClient::new(server)) {
+            return phase(StepKind::NodeEvents);
+        }
+        if garbage.has_work() {
+            garbage.run(&mut CollectorClient::new(server));
+            return phase(StepKind::GarbageCollection);
+        }
+        let after_write = &mut |server: &mut ApiServer| place_pods(server, scheduler, kubelets);
+        if node_controllers.run_first_due(server, after_write) {
+            return phase(StepKind::NodeControllers);
+        }
+        controllers.iter_mut().find_map(|controller| {
+            let (key, decisions) = controller.sync_next_key(server, after_write)?;
+            Some((StepKind::Sync(controller.name()), key, decisions))
+        })
+    }
+}
+
+/// Binds the Pods that are due, one by one. A kubelet accepts its Pod before the next one is bound.
+fn place_pods(server: &mut ApiServer, scheduler: &mut Scheduler, kubelets: &mut Kubelets) {
+    loop {
+        kubelets.accept_new_pods(&mut KubeletClient::new(server));
+        if !scheduler.try_next_pod(&mut SchedulerClient::new(server)) {
+            return;
+        }
+    }
+}
+
+fn is_part_of_rollout(change: &&Change) -> bool {
+    matches!(change.resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods)
+}
+
+/// Returns whether an object was created or deleted, or its spec changed.
+fn is_action(change: &Change) -> bool {
+    match (&change.old, &change.new) {
+        (Some(Object::Deployment(old)), Some(Object::Deployment(new))) => old.spec != new.spec,
+        (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => old.spec != new.spec,
+        (Some(Object::Pod(old)), Some(Object::Pod(new))) => old.metadata.deletion_timestamp != new.metadata.deletion_timestamp,
+        _ => true,
+    }
+}

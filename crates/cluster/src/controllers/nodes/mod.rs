@@ -1,0 +1,51 @@
+//! The two controllers that react to nodes that fail: `lifecycle.rs` taints such nodes, and `eviction.rs` deletes their Pods.
+
+mod eviction;
+mod lifecycle;
+mod tainting;
+
+use crate::apiserver::ApiServer;
+use crate::apiserver::clients::{Connection, NodeControllerClient, Session};
+use crate::apiserver::store::Change;
+use crate::time::SimTime;
+use eviction::TaintEviction;
+use lifecycle::NodeLifecycle;
+
+const NO_EXECUTE: &str = "NoExecute";
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NodeControllers {
+    /// They only run if nodes can fail.
+    running: bool,
+    session: Session,
+    lifecycle: NodeLifecycle,
+    eviction: TaintEviction,
+}
+
+impl NodeControllers {
+    pub(crate) fn new(running: bool) -> NodeControllers {
+        NodeControllers { running, ..NodeControllers::default() }
+    }
+
+    /// Returns the time of the next action, or the start of time if there is one now.
+    pub(crate) fn next_due(&self) -> Option<SimTime> {
+        self.running.then(|| self.eviction.next_due().into_iter().fold(self.lifecycle.next_due(), SimTime::min))
+    }
+
+    pub(crate) fn on_change(&mut self, change: &Change) {
+        if self.running {
+            self.lifecycle.on_change(change);
+            self.eviction.on_change(change);
+        }
+    }
+
+    /// Does the first thing that is due. Returns whether there was any.
+    pub(crate) fn run_first_due(&mut self, server: &mut ApiServer, after_write: &mut dyn FnMut(&mut ApiServer)) -> bool {
+        if !self.running {
+            return false;
+        }
+        let client = &mut NodeControllerClient(Connection::new(server, &mut self.session, after_write));
+        let cancelled = self.eviction.review(client);
+        self.eviction.evict_next(client) || self.lifecycle.run_first_due(client) || cancelled
+    }
+}

@@ -1,0 +1,137 @@
+//! The kubelets of all nodes.
+//!
+//! `heartbeats.rs` registers nodes and reports their health, `images.rs` knows how containers behave, and `simple/` runs Pods.
+
+mod conditions;
+mod heartbeats;
+mod image_behaviour;
+mod images;
+mod main_container;
+mod simple;
+
+pub use image_behaviour::{Delay, ImageBehaviour};
+pub use main_container::MainContainer;
+
+use crate::apiserver::Watch;
+use crate::apiserver::clients::KubeletClient;
+use crate::cluster::ClusterConfig;
+use crate::time::SimTime;
+use heartbeats::Heartbeats;
+use images::Images;
+use rollscope_api::labels::Selector;
+use rollscope_api::meta::Uid;
+use rollscope_api::pod::{Pod, PodPhase};
+use simple::SimplePods;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub struct Kubelets {
+    heartbeats: Heartbeats,
+    images: Images,
+    pods: SimplePods,
+}
+
+/// The surroundings of the Pods on all nodes.
+struct Host<'a, 'server> {
+    nodes: &'a Heartbeats,
+    images: &'a mut Images,
+    client: &'a mut KubeletClient<'server>,
+}
+
+impl Kubelets {
+    /// Returns the names of all nodes, in order of number.
+    pub fn node_names(&self) -> Vec<String> {
+        self.heartbeats.node_names()
+    }
+
+    pub fn is_down(&self, node: &str) -> bool {
+        self.heartbeats.is_down(node)
+    }
+
+    /// Returns how containers of an image behave that start now.
+    pub fn image_behaviour(&self, image: &str) -> ImageBehaviour {
+        ImageBehaviour::clone(&self.images.behaviour(image))
+    }
+
+    /// Returns whether any Pod was created whose behaviour this image determines.
+    pub fn has_had_pods_of(&self, image: &str) -> bool {
+        self.images.has_had_pods(image)
+    }
+
+    /// Returns the Pods that still have events to come, including those on nodes that are down.
+    pub fn pods_with_events_due(&self) -> BTreeSet<Uid> {
+        self.pods.with_events_due()
+    }
+
+    /// Returns when the kubelet next pulls the image of a Pod or starts its containers, after that has failed.
+    pub fn next_attempt(&self, pod: Uid) -> Option<SimTime> {
+        self.pods.next_attempt(pod)
+    }
+
+    /// Returns the number of matching Pods that an injection has made unready, and that still are.
+    pub fn pods_made_unready(&self, namespace: &str, selector: &Selector) -> usize {
+        self.running_pods(namespace, selector).filter(|pod| !pod.is_ready() && self.pods.is_readiness_forced(pod.metadata.uid)).count()
+    }
+
+    pub(crate) fn new(config: &ClusterConfig, watch: Watch) -> Kubelets {
+        Kubelets { heartbeats: Heartbeats::new(config.nodes_fail), images: Images::new(config), pods: SimplePods::new(watch) }
+    }
+
+    pub(crate) fn register_nodes(&mut self, config: &ClusterConfig, client: &mut KubeletClient<'_>) {
+        (1..=config.nodes).for_each(|number| self.heartbeats.register(number, client));
+    }
+
+    pub(crate) fn main_container(&self) -> MainContainer {
+        self.images.main_container
+    }
+
+    pub(crate) fn describe_image(&mut self, image: &str, behaviour: ImageBehaviour) {
+        self.images.describe(image, behaviour);
+    }
+
+    /// Returns the matching Pods whose containers all run and that are not being deleted, oldest first.
+    pub(crate) fn running_pods(&self, namespace: &str, selector: &Selector) -> impl Iterator<Item = &Rc<Pod>> {
+        let runs = |pod: &Pod| pod.is_active() && pod.status.phase == PodPhase::Running && pod.all_containers_run();
+        self.pods.all().filter(move |pod| pod.metadata.namespace == namespace && runs(pod) && selector.matches(&pod.metadata.labels))
+    }
+
+    /// Returns the time of the next heartbeat or event of a Pod. Nothing happens on nodes that are down.
+    pub(crate) fn next_due(&self) -> Option<SimTime> {
+        self.heartbeats.next_due().into_iter().chain(self.pods.next_due(&self.heartbeats)).min()
+    }
+
+    /// Sends the heartbeats that are due, then runs the events of Pods. Returns whether there were any.
+    pub(crate) fn run_due(&mut self, client: &mut KubeletClient<'_>) -> bool {
+        self.heartbeats.send_due(client) | self.on_pods(client, SimplePods::run_due)
+    }
+
+    /// Reads the latest changes, and accepts the Pods that were bound.
+    pub(crate) fn accept_new_pods(&mut self, client: &mut KubeletClient<'_>) {
+        self.on_pods(client, SimplePods::accept_new);
+    }
+
+    /// Takes a node down or brings it back up. Does nothing if it is in that state already.
+    pub(crate) fn set_down(&mut self, node: &str, down: bool, client: &mut KubeletClient<'_>) {
+        if self.heartbeats.set_down(node, down, client) && !down {
+            self.on_pods(client, |pods, host| pods.resume(node, host));
+        }
+    }
+
+    /// Starts the containers of an image again that are not ready yet.
+    pub(crate) fn start_again(&mut self, image: &str, client: &mut KubeletClient<'_>) {
+        self.on_pods(client, |pods, host| pods.start_again(image, host));
+    }
+
+    pub(crate) fn crash(&mut self, pod: Uid, client: &mut KubeletClient<'_>) {
+        self.on_pods(client, |pods, host| pods.crash_now(pod, host));
+    }
+
+    pub(crate) fn force_readiness(&mut self, pod: Uid, ready: bool, client: &mut KubeletClient<'_>) {
+        self.on_pods(client, |pods, host| pods.force_readiness(pod, ready, host));
+    }
+
+    fn on_pods<T>(&mut self, client: &mut KubeletClient<'_>, act: impl FnOnce(&mut SimplePods, &mut Host<'_, '_>) -> T) -> T {
+        act(&mut self.pods, &mut Host { nodes: &self.heartbeats, images: &mut self.images, client })
+    }
+}
