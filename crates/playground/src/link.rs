@@ -202,8 +202,8 @@ fn checksum(prefix: &str, length: &str, text: &str) -> String {
     URL_SAFE_NO_PAD.encode(&crc.to_be_bytes()[1..])
 }
 
-fn dictionary() -> Vec<u8> {
-    DICTIONARY.bytes().filter(|byte| *byte != b'\n').collect()
+fn without_line_breaks(text: &str) -> Vec<u8> {
+    text.bytes().filter(|byte| !matches!(byte, b'\r' | b'\n')).collect()
 }
 
 /// Compresses a text that may refer to the dictionary.
@@ -212,7 +212,7 @@ fn deflate(text: &[u8]) -> Vec<u8> {
     const RAW: i32 = -15;
     // Short texts are often shorter with the fixed code, which needs no table.
     const STRATEGIES: [i32; 2] = [0, 4];
-    let dictionary = dictionary();
+    let dictionary = without_line_breaks(DICTIONARY);
     let compress = |strategy: i32| {
         let mut compressor = CompressorOxide::new(create_comp_flags_from_zip_params(BEST, RAW, strategy));
         // The reader has the dictionary, so its compressed form is dropped.
@@ -229,7 +229,7 @@ fn deflate(text: &[u8]) -> Vec<u8> {
 
 /// Unpacks the part of a link after its checksum. Returns `None` if it is no compressed text, or if the text is too long.
 pub fn inflate(bytes: &[u8]) -> Option<String> {
-    let mut out = dictionary();
+    let mut out = without_line_breaks(DICTIONARY);
     let start = out.len();
     out.resize(start + MAX_TEXT, 0);
     let flags = TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -248,6 +248,15 @@ mod tests {
         let length = length_digits(CHECKSUM_LENGTH + text.len());
         let prefix = format!("s{format}:");
         format!("{prefix}{length}{}{text}", checksum(&prefix, &length, &text))
+    }
+
+    #[test]
+    fn the_dictionary_never_changes_whatever_its_line_breaks() {
+        for line_break in ["\n", "\r\n"] {
+            let dictionary = without_line_breaks(&DICTIONARY.replace('\n', line_break));
+            let checksum = Crc::<u32, NoTable>::new(&crc::CRC_32_ISO_HDLC).checksum(&dictionary);
+            assert_eq!((dictionary.len(), checksum), (7_600, 0x3287_4521), "existing links need this dictionary: add a new format instead");
+        }
     }
 
     #[test]
