@@ -99,7 +99,7 @@ fn browser() -> Finding {
         Some(path) if path.exists() => here(name, path.display().to_string()),
         Some(path) => missing(name, format!("CHROME names {}, which is not there", path.display())),
         None if debian::can_install() => provided(name, format!("will be installed: Debian's package {}", chromium::DEBIAN_PACKAGE)),
-        None => missing(name, "install Chromium or Chrome, or name one in CHROME (only `cargo xtask test` needs it)".into()),
+        None => missing(name, "install Chromium, Chrome or Edge, or name one in CHROME (only `cargo xtask test` needs it)".into()),
     }
 }
 
