@@ -1,4 +1,4 @@
-//! Writes `licenses.txt`: the licenses of Rollscope and of the packages whose code is published with it.
+//! Writes `licenses.txt`: the licenses of Rollscope and of the packages whose code is published with it. Copies `NOTICE` beside it.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -15,6 +15,7 @@ use crate::wasm::Profile;
 use crate::wasm_std::TARGET;
 
 const NAME: &str = "licenses.txt";
+const NOTICE: &str = "NOTICE";
 
 struct Package {
     /// The name and the version.
@@ -34,8 +35,7 @@ pub(crate) fn write(project: &Project, folder: &Path) -> Result<()> {
     for package in &same {
         text += &format!("{}\n", package.name);
     }
-    text += "\nThe descriptions of API types and fields are by The Kubernetes Authors, and come from the package k8s-openapi.\n";
-    text += "Both use the same license.\n";
+    text += &format!("\n---- {}", files::read(&project.root().join(NOTICE))?);
     for package in &same {
         for notice in texts(&package.folder, &["NOTICE"])? {
             text += &section(package, &notice);
@@ -51,6 +51,7 @@ pub(crate) fn write(project: &Project, folder: &Path) -> Result<()> {
         ensure!(!license.is_empty(), "{} has no text of its license", package.name);
         text += &section(package, &license);
     }
+    files::copy(&project.root().join(NOTICE), &folder.join(NOTICE))?;
     files::write(&folder.join(NAME), &text)
 }
 
