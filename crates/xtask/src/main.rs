@@ -77,7 +77,7 @@ enum Task {
     },
     /// Run all tests: native, conformance, simulation, and the page in a browser
     Test(test::Options),
-    /// Check the code with rustfmt, Clippy and rustdoc
+    /// Check the code with rustfmt, Clippy, rustdoc, ESLint and tsc
     Lint,
     /// Measure the engine's speed and memory, and the page's size
     Bench(bench::Options),

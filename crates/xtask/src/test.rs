@@ -1,7 +1,7 @@
 //! `cargo xtask test`: all tests, in stages. `--only` selects some of them.
 //! While the native tests run, the page is built and the browsers are installed.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
@@ -15,6 +15,7 @@ use crate::command;
 use crate::files;
 use crate::firefox;
 use crate::hosts;
+use crate::lint;
 use crate::node;
 use crate::page_build::{PageBuild, test_dist};
 use crate::project::Project;
@@ -37,7 +38,17 @@ enum Stage {
     Browser,
     /// Test figures in sites of MkDocs, mdBook, Docusaurus and Hugo, which are downloaded. Runs only if it is named
     Hosts,
+    /// Check the formatting, as `cargo xtask lint` does. Runs only if it is named
+    Fmt,
+    /// Run Clippy, likewise
+    Clippy,
+    /// Build the documentation of the code, likewise
+    Doc,
+    /// Run ESLint and tsc, likewise
+    Js,
 }
+
+const DEFAULT_STAGES: [Stage; 3] = [Stage::Native, Stage::Web, Stage::Browser];
 
 /// Work that later stages wait for.
 struct Background {
@@ -72,6 +83,10 @@ impl Stage {
                 browser(project, browsers.join().expect("installing browsers does not panic")?)
             }
             Self::Hosts => hosts::run(project),
+            Self::Fmt => lint::fmt(project),
+            Self::Clippy => lint::clippy(project),
+            Self::Doc => lint::doc(project),
+            Self::Js => lint::javascript(project),
         }
     }
 
@@ -94,8 +109,7 @@ fn first_seed(project: &Project) -> String {
 /// Runs the stages until one fails.
 pub(crate) fn run(project: &Project, options: &Options) -> Result<ExitCode> {
     let start = Instant::now();
-    let usual: Vec<Stage> = Stage::value_variants().iter().copied().filter(|stage| *stage != Stage::Hosts).collect();
-    let stages = if options.only.is_empty() { &usual } else { &options.only };
+    let stages = if options.only.is_empty() { &DEFAULT_STAGES[..] } else { &options.only };
     let mut background = Background::start(project, stages)?;
     let mut times = Vec::new();
     for (index, stage) in stages.iter().enumerate() {
@@ -163,13 +177,37 @@ fn write_shards(project: &Project) -> Result<Vec<PathBuf>> {
     let folder = project.work("shards");
     files::recreate_folder(&folder)?;
     let write = |shard: usize| {
-        let import = |spec: &PathBuf| format!("import {};\n", json!(file_url(spec)));
+        let import = |spec: &PathBuf| format!("import {};\n", json!(file_url(&spec.to_string_lossy())));
         let path = folder.join(format!("{shard}.mjs"));
         files::write(&path, &specs.iter().skip(shard).step_by(count).map(import).collect::<String>()).map(|()| path)
     };
     (0..count).map(write).collect()
 }
 
-fn file_url(path: &Path) -> String {
-    format!("file://{}", path.display()).replace('%', "%25").replace('#', "%23").replace('?', "%3F")
+/// Converts an absolute path of Unix or Windows. Node escapes the remaining characters itself.
+fn file_url(path: &str) -> String {
+    let path = path.replace('%', "%25").replace('#', "%23").replace('?', "%3F");
+    if path.starts_with('/') {
+        return format!("file://{path}");
+    }
+    let path = path.replace('\\', "/");
+    // A path on the network begins with its host.
+    if path.starts_with("//") { format!("file:{path}") } else { format!("file:///{path}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn paths_of_unix_and_windows_become_file_urls() {
+        let cases = [
+            ("/home/c#/100%/a?.mjs", "file:///home/c%23/100%25/a%3F.mjs"),
+            (r"C:\code\tests/browser\a.mjs", "file:///C:/code/tests/browser/a.mjs"),
+            (r"\\server\share\a.mjs", "file://server/share/a.mjs"),
+        ];
+        for (path, expected) in cases {
+            assert_eq!(file_url(path), expected);
+        }
+    }
 }
