@@ -9,6 +9,7 @@ import { axe, newContext, newPage, screenshot, setUp } from "./harness.mjs";
 const site = setUp({ before, after });
 const EXAMPLE = "scenario/frontend";
 const SCENARIO = new URL("../../crates/playground/src/gallery/frontend.yaml", import.meta.url);
+const LINK = readFileSync(new URL("../compat/38878c3/links.txt", import.meta.url), "utf8").split("\n")[3];
 const MAX_ELEMENT_BYTES = 5_000;
 
 /** Opens a page of another host. `html` is its body; `policy` is its Content-Security-Policy. */
@@ -162,6 +163,20 @@ test("ten figures load nothing until one comes near, and then share one download
     await page.locator("rollscope-figure").nth(index).locator("iframe.ready").waitFor();
   }
   assert.equal(downloads(), before + 1);
+});
+
+test("a figure with a link of its own loads one module, and makes no synchronous request", async (t) => {
+  const page = await openHost(t, "");
+  const requests = [];
+  page.on("request", (request) => requests.push(request));
+  await page.evaluate((html) => (document.body.innerHTML = html), figure(`src="${site.url}${LINK}" readers="change"`));
+  await isReady(page);
+  await inFrame(page).locator("#command").fill("kubectl get pods");
+  await inFrame(page).locator("#run").click();
+  await inFrame(page).locator("#output", { hasText: "READY" }).waitFor();
+  // Only XMLHttpRequest can be synchronous, and its type is "xhr".
+  const types = requests.map((request) => request.resourceType());
+  assert.deepEqual(types.filter((type) => !["document", "script", "stylesheet"].includes(type)), ["fetch"]);
 });
 
 test("with loading=click, a figure waits for a press and then plays", async (t) => {

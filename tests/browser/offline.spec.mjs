@@ -11,13 +11,15 @@ import { serveFolder } from "./server.mjs";
 
 const site = setUp({ before, after });
 const dist = resolve(import.meta.dirname, "../..", process.env.ROLLSCOPE_DIST ?? "dist");
+const LINK = readFileSync(new URL("../compat/38878c3/links.txt", import.meta.url), "utf8").split("\n")[3];
 
 /** Returns a folder that is served until the test ends or `goOffline` is called, and a browser context that keeps the page. */
 async function newHost(t) {
   const folder = mkdtempSync(join(tmpdir(), "rollscope-host-"));
   t.after(() => rmSync(folder, { recursive: true }));
   cpSync(dist, folder, { recursive: true });
-  const server = await serveFolder(folder);
+  // Otherwise the HTTP cache could answer what the service worker misses.
+  const server = await serveFolder(folder, { allowsCaching: false });
   t.after(() => server.close());
   const host = { ...site, url: server.url };
   return { folder, host, goOffline: server.close, context: await newContext(t, host, { keepsOffline: true }) };
@@ -62,6 +64,18 @@ test("after the first visit, the page works without a network", async (t) => {
   await second.reload();
   await editor(second).waitFor();
   assert.deepEqual([...first.problems, ...second.problems], []);
+});
+
+test("a link opens without a network, in the page and as a figure", async (t) => {
+  const { host, goOffline, context } = await newHost(t);
+  await isKept(await openPage(t, host, { context, isFirstVisit: true }));
+  await goOffline();
+  const page = await openPage(t, host, { context, isFirstVisit: true, path: LINK });
+  await page.reload();
+  assert.equal(await page.getByRole("timer").innerText(), "0:09");
+  await page.goto(`${host.url}embed.html${LINK}`);
+  await page.locator("#clock", { hasText: "0:09" }).waitFor();
+  assert.deepEqual(page.problems, []);
 });
 
 test("a new release waits for open tabs, then takes over without losing the experiment", async (t) => {

@@ -1,6 +1,6 @@
 // A strict static server: correct types, the page's Content-Security-Policy as a header, no fallbacks. Only files with a hash are cached.
 import { createServer } from "node:http";
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join, normalize, sep } from "node:path";
 
 const TYPES = {
@@ -16,8 +16,8 @@ const TYPES = {
 /** The page is served below a path, so that absolute paths in it would fail. */
 const BASE = "/some/folder/";
 
-/** Serves a folder on a free port of 127.0.0.1. */
-export async function serveFolder(folder) {
+/** Serves a folder on a free port of 127.0.0.1. Unless it `allowsCaching`, the browser's HTTP cache stays empty. */
+export async function serveFolder(folder, { allowsCaching = true, usesBrotli = false } = {}) {
   const requests = [];
   const server = createServer((request, response) => {
     requests.push(request.url);
@@ -26,7 +26,9 @@ export async function serveFolder(folder) {
       response.writeHead(404, { "Content-Type": "text/plain" }).end("not found");
       return;
     }
-    response.writeHead(200, headers(file)).end(readFileSync(file));
+    const isCompressed = usesBrotli && existsSync(`${file}.br`);
+    if (isCompressed) response.setHeader("Content-Encoding", "br");
+    response.writeHead(200, headers(file, allowsCaching)).end(readFileSync(isCompressed ? `${file}.br` : file));
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   return {
@@ -48,9 +50,9 @@ function resolveFile(folder, pathname) {
   return statSync(file, { throwIfNoEntry: false })?.isFile() ? file : undefined;
 }
 
-function headers(file) {
+function headers(file, allowsCaching) {
   const type = TYPES[extname(file)] ?? "application/octet-stream";
-  const caching = /-[A-Z0-9]{8}\.\w+$/.test(file) ? "max-age=31536000, immutable" : "no-store";
+  const caching = allowsCaching && /-[A-Z0-9]{8}\.\w+$/.test(file) ? "max-age=31536000, immutable" : "no-store";
   const base = { "Content-Type": type, "Cache-Control": caching, "X-Content-Type-Options": "nosniff" };
   if (!file.endsWith(".html")) return base;
   const policy = /http-equiv="Content-Security-Policy" content="([^"]+)"/.exec(readFileSync(file, "utf8"))?.[1];
