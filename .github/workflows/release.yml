@@ -8,6 +8,9 @@ permissions:
 # Two deployments at once would lose a release.
 concurrency:
   group: release
+env:
+  # Keep it the same in both workflows. Newer compilers bring new lints and other sizes.
+  RUSTUP_TOOLCHAIN: 1.95.0
 jobs:
   publish:
     runs-on: ubuntu-latest
@@ -31,7 +34,7 @@ jobs:
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
           node-version: 20
-      - run: rustup component add rust-src
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal --component rust-src
       - run: cargo xtask release
       - name: Check that the tag is the version in Cargo.toml
         run: test -f "target/publish/rollscope-${TAG#v}.zip"
