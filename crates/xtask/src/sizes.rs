@@ -13,11 +13,14 @@ use crate::files;
 use crate::page_build::test_dist;
 use crate::project::Project;
 use crate::wasm::{self, Profile};
+use crate::wasm_std;
 
 /// The most that the files loaded at once may take with brotli, in bytes. Whoever adds a feature may raise it, and says by how much.
 const BUDGET: u64 = 1_100_000;
 /// The same for a figure in another page.
 const EMBED_BUDGET: u64 = 650_000;
+/// The budgets are for a standard library that is optimised for size, as in releases. That of the toolchain's target adds about 40 kB.
+const TARGET_ALLOWANCE: u64 = 50_000;
 
 pub(crate) fn run(project: &Project) -> Result<()> {
     let dist = test_dist(project);
@@ -44,7 +47,12 @@ pub(crate) fn print_files(dist: &Path) -> Result<()> {
 /// Fails if the files that are loaded at once are too large.
 pub(crate) fn check_budget(dist: &Path) -> Result<()> {
     let parts = [("loaded at once", loaded_at_once(dist)?, BUDGET), ("loaded by figures in other pages", embed_files(dist)?, EMBED_BUDGET)];
+    let allowance = if wasm_std::is_installed() { TARGET_ALLOWANCE } else { 0 };
+    if allowance > 0 {
+        println!("  This build has the toolchain's standard library, so each budget is {} bytes larger.", grouped(allowance));
+    }
     for (name, files, budget) in parts {
+        let budget = budget + allowance;
         let [_, _, brotli] = total(&files)?;
         println!("  The files {name} have {} bytes with brotli; the budget is {}.", grouped(brotli), grouped(budget));
         ensure!(brotli <= budget, "that exceeds the budget: see `cargo xtask sizes`, and `BUDGET` in crates/xtask/src/sizes.rs");
