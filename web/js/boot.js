@@ -2,13 +2,15 @@
 import start, { run } from "rollscope-wasm/rollscope.js";
 import moduleUrl from "rollscope-wasm/rollscope_bg.wasm";
 
+import { fetchWithProgress, prepareShell, removePicture } from "./boot/shell.js";
+
 // `smoke.spec.mjs` compares the engine in the browser with the one that runs natively.
 export { fingerprint } from "rollscope-wasm/rollscope.js";
 
 // These texts are needed when the module does not work.
 const WORDS = {
   en: {
-    loading: "A Kubernetes Deployment playground. Loading …",
+    loading: "Loading …",
     stopped: "Rollscope has stopped because of a mistake in its own code. Your experiment is kept as it was last stored.",
     reload: "Reload",
     download: "Download what was saved",
@@ -16,7 +18,7 @@ const WORDS = {
     failed: (why) => `Rollscope could not start: ${why}. A current browser and a reload usually help.`,
   },
   zh: {
-    loading: "Kubernetes Deployment 演练场。正在加载…",
+    loading: "正在加载…",
     stopped: "Rollscope 因自身代码的错误而停止。您的实验仍是上次保存时的样子。",
     reload: "重新加载",
     download: "下载已保存的内容",
@@ -26,6 +28,7 @@ const WORDS = {
 };
 const words = savedLanguage().startsWith("zh") ? WORDS.zh : WORDS.en;
 let isStopped = false;
+prepareShell(words === WORDS.zh ? "zh-CN" : "en");
 foldLayout();
 document.getElementById("shell-status")?.replaceChildren(words.loading);
 
@@ -49,12 +52,13 @@ addEventListener("error", (event) => {
 });
 
 try {
-  await start({ module_or_path: new URL(moduleUrl, import.meta.url) });
+  await start({ module_or_path: fetchWithProgress(new URL(moduleUrl, import.meta.url), MODULE_BYTES) });
   run();
   if (IS_RELEASE) keepOffline();
 } catch (error) {
   console.error(error);
-  document.getElementById("shell-status")?.remove();
+  removePicture();
+  for (const id of ["shell-status", "shell-progress"]) document.getElementById(id)?.remove();
   showAlert(words.failed(error.message ?? error));
 }
 

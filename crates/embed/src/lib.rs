@@ -45,6 +45,11 @@ impl Figure {
         self.0.stage(width, is_chart).to_string()
     }
 
+    /// Draws the pictures of `index.html` as SVG. The build calls it.
+    pub fn stills(&self) -> String {
+        self.0.scene().draw_stills().iter().map(ToString::to_string).collect()
+    }
+
     /// Draws the chart behind the slider as SVG.
     pub fn strip(&self, width: u32, height: u32) -> String {
         self.0.scene().draw_strip(Size { width, height }).to_string()

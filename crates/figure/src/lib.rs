@@ -18,6 +18,7 @@ mod plan;
 mod ruler;
 pub mod scale;
 pub mod scene;
+mod still;
 pub mod style;
 mod text;
 pub mod verdict;

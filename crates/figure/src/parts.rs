@@ -44,17 +44,20 @@ impl Scene {
     }
 
     fn draw_part(&self, moments: &[DeploymentView], width: u32, blocks: impl Fn(&Plan) -> Vec<Block>) -> Element {
-        let now: Vec<DeploymentView> = self.deployment.iter().cloned().collect();
-        let plan = Plan::new(&[&now, moments].concat(), width, self.language, true);
-        let (height, elements) = stack(blocks(&plan), 0.0, plan.width);
+        let plan = Plan::new(&[self.deployment.as_slice(), moments].concat(), width, self.language, true);
+        self.assemble(&plan, blocks(&plan))
+    }
+
+    pub(crate) fn assemble(&self, plan: &Plan, blocks: Vec<Block>) -> Element {
+        let (height, elements) = stack(blocks, 0.0, plan.width);
         root(plan.width, height)
             .with(Element::new("style").text(&style(Theme::Page)))
-            .with(Element::new("defs").with_all(definitions(&plan, &now, &self.chart)))
+            .with(Element::new("defs").with_all(definitions(plan, self.deployment.as_slice(), &self.chart)))
             .with_all(elements)
     }
 }
 
 fn root(width: f64, height: f64) -> Element {
-    let root = Element::new("svg").set("width", width).set("height", height);
+    let root = Element::new("svg").set("width", width).set("height", height).set("viewBox", format!("0 0 {width} {height}"));
     root.set("xml:space", "preserve").set("aria-hidden", "true").set("fill", "currentColor").class("ink")
 }

@@ -9,7 +9,7 @@ use rollscope_words::Language;
 /// Below this width, numbers stand above their bars instead of beside them, and so do most names.
 const NARROW: f64 = 520.0;
 pub(crate) const MARGIN: f64 = 16.0;
-const GAP: f64 = 12.0;
+pub(crate) const GAP: f64 = 12.0;
 /// The widest names, in pixels, that stand beside the Pods of a narrow drawing.
 const SHORT_NAMES: f64 = 60.0;
 /// The most ReplicaSets whose Pods are drawn.

@@ -48,7 +48,8 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
     let oracle = options.oracle.as_deref().map(|path| rivals::oracle(path, &native)).transpose()?;
     let peer = options.peer.then(|| rivals::peer(project, &native)).transpose()?;
     sizes::run(project)?;
-    let page = measurements(browser_script(project, "measure.mjs")?.env("ROLLSCOPE_DIST", test_dist(project)))?;
+    let measure = |script: &str| measurements(browser_script(project, script)?.env("ROLLSCOPE_DIST", test_dist(project)));
+    let page = [measure("measure.mjs")?, measure("first_load.mjs")?].concat();
     print_page(&page);
     let all = json!({ "native": native, "chromium": chromium, "page": page, "oracle": oracle, "peer": peer });
     files::write(&options.json, &format!("{all:#}\n"))
@@ -122,6 +123,8 @@ fn print_page(rows: &[Value]) {
             println!("  {part:<13} {long:>3} of {:>5} tasks over {LONG_TASK_MS} ms, the longest {longest:.0} ms", tasks.len());
         } else if let Some(share) = row["shareWhileStuck"].as_f64() {
             println!("Playing a stuck rollout of three Pods takes {:.1} % of a core.", share * 100.0);
+        } else if let (Some(picture), Some(page)) = (row["pictureMs"].as_f64(), row["pageMs"].as_f64()) {
+            println!("At 1.6 Mbit/s, a first visit shows the picture after {picture:.0} ms and the page after {page:.0} ms.");
         }
     }
 }

@@ -48,6 +48,7 @@ pub(crate) struct Bundle {
 
 pub(crate) fn bundle(project: &Project, profile: Profile, modules: &Modules, out: &Path) -> Result<Bundle> {
     let metafile = metafile(project, profile);
+    let module = modules.page.join(WASM).metadata().context("the page's Wasm module is missing")?;
     let mut esbuild = node::program(project, "esbuild/bin/esbuild");
     esbuild.args(files::with_extension(&project.web().join("js"), "js")?);
     if let Some(sheet) = write_style_entry(project, profile)? {
@@ -64,6 +65,7 @@ pub(crate) fn bundle(project: &Project, profile: Profile, modules: &Modules, out
         .arg(format!("--outdir={}", out.display()))
         .arg(format!("--metafile={}", metafile.display()))
         .arg(format!("--define:IS_RELEASE={}", profile != Profile::Dev))
+        .arg(format!("--define:MODULE_BYTES={}", module.len()))
         // The output of wasm-bindgen is outside `web`, but its snippets may import npm packages.
         .env("NODE_PATH", project.web().join("node_modules"));
     esbuild.arg(match profile {

@@ -23,10 +23,11 @@ pub(crate) fn build(project: &Project, profile: Profile, dist: &Path) -> Result<
     let staging = project.work(&format!("staging-{}", profile.folder_name()));
     files::recreate_folder(&staging)?;
     let bundle = bundle::bundle(project, profile, &modules, &staging)?;
+    let still = draw_still(project, &modules)?;
     for shell in shells(project)? {
         let name = shell.file_name().context("a listed file has a name")?;
         let html = page::fill(&files::read(&shell)?, &bundle).with_context(|| format!("in {}", shell.display()))?;
-        files::write(&staging.join(name), &html)?;
+        files::write(&staging.join(name), &html.replace(page::STILL, &still))?;
     }
     // Files such as the icon keep their names.
     files::copy_all(&project.web().join("public"), &staging)?;
@@ -47,6 +48,12 @@ fn build_modules(project: &Project, profile: Profile) -> Result<Modules> {
         let embed = scope.spawn(|| wasm::build(project, EMBED, profile));
         Ok(Modules { page: wasm::finish(project, PAGE, profile, &compiled)?, embed: embed.join().expect("errors are returned")? })
     })
+}
+
+/// Returns the pictures of the first screen, which `index.html` shows while the Wasm module loads.
+fn draw_still(project: &Project, modules: &Modules) -> Result<String> {
+    let script = project.root().join("crates/xtask/src/still.mjs");
+    command::output(Command::new("node").arg(script).arg(&modules.embed)).context("the first screen cannot be drawn")
 }
 
 /// The HTML pages in the root of the repository.

@@ -10,6 +10,8 @@ use crate::bundle::{BOOT, Bundle, STYLE, WASM};
 
 /// Replaced by the tags, inside `<head>`.
 const MARKER: &str = "<!-- assets -->";
+/// Replaced by the pictures of the first screen.
+pub(crate) const STILL: &str = "<!-- still -->";
 /// Precedes the name of a bundle as in the sources.
 const ASSET: &str = "asset:";
 
@@ -48,7 +50,8 @@ fn add_tags(shell: &str, bundle: &Bundle) -> Result<String> {
     }
     let names = serde_json::to_string(assets).context("asset names are plain text")?;
     tags.push(format!(r#"<script type="application/json" id="assets">{names}</script>"#));
-    tags.push(format!(r#"<script type="module" src="{boot}"></script>"#));
+    // The script chooses the theme and the layout, so nothing is painted before it has run.
+    tags.push(format!(r#"<script type="module" src="{boot}" blocking="render"></script>"#));
     Ok(shell.replace(MARKER, &tags.join("\n    ")))
 }
 
@@ -73,7 +76,7 @@ mod tests {
     fn the_marker_is_replaced_by_the_tags() {
         let page = fill("<head><!-- assets --></head>", &bundle()).expect("the shell has a marker");
         assert!(page.contains(r#"<link rel="stylesheet" href="style-2.css">"#), "{page}");
-        assert!(page.contains(r#"<script type="module" src="boot-1.js"></script>"#), "{page}");
+        assert!(page.contains(r#"<script type="module" src="boot-1.js" blocking="render"></script>"#), "{page}");
         assert!(page.contains(r#"<link rel="modulepreload" href="chunk-4.js">"#), "{page}");
         assert!(page.contains(r#"id="assets">{"boot.js":"boot-1.js","#), "{page}");
         assert!(!page.contains(MARKER));

@@ -79,7 +79,7 @@ fn loaded_at_once(dist: &Path) -> Result<Vec<PathBuf>> {
     let index = dist.join("index.html");
     let html = files::read(&index)?;
     let values = ["href=\"", "src=\""].into_iter().flat_map(|attribute| html.split(attribute).skip(1));
-    let named = values.filter_map(|rest| rest.split('"').next()).map(|name| dist.join(name));
+    let named = values.filter_map(|rest| rest.split('"').next()).filter(|name| !name.starts_with('#')).map(|name| dist.join(name));
     Ok([index].into_iter().chain(named).collect())
 }
 
