@@ -8,6 +8,7 @@ pub mod deployment;
 pub mod disabled_fields;
 pub mod errors;
 pub mod event;
+mod field;
 pub mod go_format;
 pub mod go_text;
 pub mod hint;

@@ -17,12 +17,16 @@ pub const RANDOM_SUFFIX_LENGTH: usize = 5;
 /// Maximum length of a generated name without its random suffix.
 const MAX_GENERATED_BASE_LENGTH: usize = 63 - RANDOM_SUFFIX_LENGTH;
 
-const DNS1123_LABEL_FMT: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
-const DNS1123_SUBDOMAIN_FMT: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
-const LABEL_KEY_FMT: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
-const LABEL_VALUE_FMT: &str = "(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?";
-const LABEL_KEY_MESSAGE: &str =
-    "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
+const NOT_A_LABEL: &str = "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end \
+    with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')";
+const NOT_A_SUBDOMAIN: &str = "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must \
+    start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is \
+    '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
+const NOT_A_KEY: &str = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character \
+    (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')";
+const NOT_A_VALUE: &str = "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start \
+    and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is \
+    '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
 pub const DNS1123_LABEL_MAX_LENGTH: usize = 63;
 
@@ -64,138 +68,77 @@ fn truncate(text: &str, length: usize) -> &str {
 
 /// Models `IsDNS1123Label`.
 pub fn is_dns1123_label(value: &str) -> Vec<String> {
-    let mut errors = Vec::new();
-    if value.len() > DNS1123_LABEL_MAX_LENGTH {
-        errors.push(max_length_error(DNS1123_LABEL_MAX_LENGTH));
-    }
-    if !matches_dns1123_label(value) {
-        errors.push(if matches_dns1123_subdomain(value) {
-            // All characters are valid in a subdomain, so only the dots can be wrong.
-            "must not contain dots".to_string()
-        } else {
-            let message = "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end \
-                           with an alphanumeric character";
-            regex_error(message, DNS1123_LABEL_FMT, &["my-name", "123-abc"])
-        });
-    }
-    errors
+    let is_subdomain = is_subdomain(value);
+    problems(&[
+        (value.len() > DNS1123_LABEL_MAX_LENGTH, "must be no more than 63 characters"),
+        (is_subdomain && value.contains('.'), "must not contain dots"),
+        (!is_subdomain, NOT_A_LABEL),
+    ])
 }
 
 /// Models `IsDNS1123Subdomain`.
 pub fn is_dns1123_subdomain(value: &str) -> Vec<String> {
-    subdomain_errors(value, max_length_error(DNS1123_SUBDOMAIN_MAX_LENGTH))
-}
-
-/// Like `is_dns1123_subdomain`, with the wording of `pkg/api/validate/content`.
-fn is_dns1123_subdomain_in_bytes(value: &str) -> Vec<String> {
-    subdomain_errors(value, max_bytes_error(DNS1123_SUBDOMAIN_MAX_LENGTH))
-}
-
-fn subdomain_errors(value: &str, too_long: String) -> Vec<String> {
-    let mut errors = Vec::new();
-    if value.len() > DNS1123_SUBDOMAIN_MAX_LENGTH {
-        errors.push(too_long);
-    }
-    if !matches_dns1123_subdomain(value) {
-        let message = "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and \
-                       end with an alphanumeric character";
-        errors.push(regex_error(message, DNS1123_SUBDOMAIN_FMT, &["example.com"]));
-    }
-    errors
+    problems(&[too_long_for_subdomain(value), (!is_subdomain(value), NOT_A_SUBDOMAIN)])
 }
 
 /// Checks the key of a label or annotation. Models `content.IsLabelKey` (`IsQualifiedName`).
 pub fn is_label_key(value: &str) -> Vec<String> {
-    let mut errors = Vec::new();
-    let parts: Vec<&str> = value.split('/').collect();
-    let name = match parts[..] {
-        [name] => name,
-        [prefix, name] => {
-            if prefix.is_empty() {
-                errors.push("prefix part must be non-empty".to_string());
-            } else {
-                errors.extend(is_dns1123_subdomain_in_bytes(prefix).into_iter().map(|message| format!("prefix part {message}")));
-            }
-            name
-        }
-        _ => {
-            let form = regex_error(LABEL_KEY_MESSAGE, LABEL_KEY_FMT, LABEL_KEY_EXAMPLES);
-            return vec![format!("a valid label key {form} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')")];
-        }
-    };
-    if name.is_empty() {
-        errors.push("name part must be non-empty".to_string());
-    } else if name.len() > DNS1123_LABEL_MAX_LENGTH {
-        errors.push(format!("name part {}", max_bytes_error(DNS1123_LABEL_MAX_LENGTH)));
+    // A key without a prefix has the same errors as one with a valid prefix.
+    let (prefix, name) = value.split_once('/').unwrap_or(("valid", value));
+    if name.contains('/') {
+        return vec![format!("a valid label key {NOT_A_KEY} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')")];
     }
-    if !matches_label_key(name) {
-        errors.push(format!("name part {}", regex_error(LABEL_KEY_MESSAGE, LABEL_KEY_FMT, LABEL_KEY_EXAMPLES)));
-    }
-    errors
+    let checks = [
+        (prefix.is_empty(), "prefix", "must be non-empty"),
+        (prefix.len() > DNS1123_SUBDOMAIN_MAX_LENGTH, "prefix", "must be no more than 253 bytes"),
+        (!prefix.is_empty() && !is_subdomain(prefix), "prefix", NOT_A_SUBDOMAIN),
+        (name.is_empty(), "name", "must be non-empty"),
+        (name.len() > DNS1123_LABEL_MAX_LENGTH, "name", "must be no more than 63 bytes"),
+        (!is_word(name, "-_."), "name", NOT_A_KEY),
+    ];
+    checks.iter().filter(|(fails, ..)| *fails).map(|(_, part, message)| format!("{part} part {message}")).collect()
 }
-
-const LABEL_KEY_EXAMPLES: &[&str] = &["MyName", "my.name", "123-abc"];
 
 /// Models `content.IsLabelValue`.
 pub fn is_label_value(value: &str) -> Vec<String> {
-    let mut errors = Vec::new();
-    if value.len() > DNS1123_LABEL_MAX_LENGTH {
-        errors.push(max_bytes_error(DNS1123_LABEL_MAX_LENGTH));
-    }
-    if !(value.is_empty() || matches_label_key(value)) {
-        let message = format!("a valid label must be an empty string or {}", &LABEL_KEY_MESSAGE["must ".len()..]);
-        errors.push(regex_error(&message, LABEL_VALUE_FMT, &["MyValue", "my_value", "12345"]));
-    }
-    errors
+    let is_valid = value.is_empty() || is_word(value, "-_.");
+    problems(&[(value.len() > DNS1123_LABEL_MAX_LENGTH, "must be no more than 63 bytes"), (!is_valid, NOT_A_VALUE)])
 }
 
 /// Checks whether a name can be a segment of a URL path. Models `content.IsPathSegmentName`.
 pub fn is_path_segment_name(name: &str) -> Vec<String> {
-    if name == "." || name == ".." {
-        return vec![format!("may not be '{name}'")];
-    }
-    is_path_segment_prefix(name)
+    if name == "." || name == ".." { vec![format!("may not be '{name}'")] } else { is_path_segment_prefix(name) }
 }
 
 /// Checks whether a name can start a segment of a URL path. Models `content.IsPathSegmentPrefix`.
 pub fn is_path_segment_prefix(name: &str) -> Vec<String> {
-    ["/", "%"].iter().filter(|illegal| name.contains(**illegal)).map(|illegal| format!("may not contain '{illegal}'")).collect()
+    problems(&[(name.contains('/'), "may not contain '/'"), (name.contains('%'), "may not contain '%'")])
 }
 
-fn matches_dns1123_label(value: &str) -> bool {
-    let inner = |c: u8| c.is_ascii_lowercase() || c.is_ascii_digit();
-    has_edge_and_inner(value, inner, |c| inner(c) || c == b'-')
+/// Returns the messages whose conditions are true.
+pub(crate) fn problems(checks: &[(bool, &str)]) -> Vec<String> {
+    checks.iter().filter(|(fails, _)| *fails).map(|(_, message)| message.to_string()).collect()
 }
 
-fn matches_dns1123_subdomain(value: &str) -> bool {
-    value.split('.').all(matches_dns1123_label)
+pub(crate) fn too_long_for_subdomain(value: &str) -> (bool, &'static str) {
+    (value.len() > DNS1123_SUBDOMAIN_MAX_LENGTH, "must be no more than 253 characters")
 }
 
-fn matches_label_key(value: &str) -> bool {
-    has_edge_and_inner(value, |c| c.is_ascii_alphanumeric(), |c| c.is_ascii_alphanumeric() || b"-_.".contains(&c))
+fn is_subdomain(value: &str) -> bool {
+    value.split('.').all(|label| is_lower_case_word(label, "-"))
 }
 
-/// Returns whether a text is not empty, starts and ends with an `edge` byte and contains only `inner` bytes.
-pub(crate) fn has_edge_and_inner(value: &str, edge: impl Fn(u8) -> bool, inner: impl Fn(u8) -> bool) -> bool {
-    let bytes = value.as_bytes();
-    matches!((bytes.first(), bytes.last()), (Some(first), Some(last)) if edge(*first) && edge(*last)) && bytes.iter().all(|c| inner(*c))
+/// Returns whether a text is not empty and has only ASCII letters, digits and the given punctuation.
+pub(crate) fn consists_of(text: &str, punctuation: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|c| c.is_ascii_alphanumeric() || punctuation.as_bytes().contains(&c))
 }
 
-/// Models `validation.MaxLenError`.
-pub(crate) fn max_length_error(length: usize) -> String {
-    format!("must be no more than {length} characters")
+/// Like `consists_of`, but without punctuation at the start or the end.
+pub(crate) fn is_word(text: &str, punctuation: &str) -> bool {
+    let is_alphanumeric = |c: char| c.is_ascii_alphanumeric();
+    consists_of(text, punctuation) && text.starts_with(is_alphanumeric) && text.ends_with(is_alphanumeric)
 }
 
-/// Models `content.MaxLenError`, which says "bytes" instead of "characters".
-fn max_bytes_error(length: usize) -> String {
-    format!("must be no more than {length} bytes")
-}
-
-/// Formats an error with examples and the regular expression that upstream uses. Models `RegexError`.
-pub(crate) fn regex_error(message: &str, pattern: &str, examples: &[&str]) -> String {
-    if examples.is_empty() {
-        return format!("{message} (regex used for validation is '{pattern}')");
-    }
-    let examples: Vec<String> = examples.iter().map(|example| format!("'{example}', ")).collect();
-    format!("{message} (e.g. {}regex used for validation is '{pattern}')", examples.join(" or "))
+pub(crate) fn is_lower_case_word(text: &str, punctuation: &str) -> bool {
+    is_word(text, punctuation) && !text.bytes().any(|c| c.is_ascii_uppercase())
 }

@@ -225,6 +225,26 @@ pub fn metadata_only_object() -> &'static Struct {
     &METADATA_ONLY_OBJECT
 }
 
+/// Returns the fields of a ResourceQuota that validation errors show. The generated table does not have this kind.
+pub(crate) fn resource_quota() -> &'static Struct {
+    const fn of(fields: &'static [Field]) -> Struct {
+        Struct { go: "", package: "", fields }
+    }
+    static REQUIREMENT: Struct = of(&[
+        field("ScopeName", "scopeName", Type::Scalar("v1.ResourceQuotaScope", Scalar::String)),
+        field("Operator", "operator", Type::Scalar("v1.ScopeSelectorOperator", Scalar::String)),
+        field("Values", "values", Type::Open),
+    ]);
+    static SELECTOR: Struct = of(&[field("MatchExpressions", "matchExpressions", Type::Slice(&Type::Struct(&REQUIREMENT)))]);
+    static SPEC: Struct = of(&[
+        field("Hard", "hard", Type::Map("v1.ResourceList", &Type::Quantity)),
+        field("ScopeSelector", "scopeSelector", Type::Struct(&SELECTOR)),
+    ]);
+    static QUOTA: Struct =
+        of(&[field("ObjectMeta", "metadata", Type::Struct(&table::META_V1_OBJECT_META)), field("Spec", "spec", Type::Struct(&SPEC))]);
+    &QUOTA
+}
+
 pub fn object_meta() -> &'static Struct {
     &table::META_V1_OBJECT_META
 }

@@ -3,28 +3,25 @@
 //! Models `pkg/apis/core/validation`, `pkg/apis/apps/validation` and the strategies of `pkg/registry` in 1.36. Expects
 //! decoded and defaulted objects, without the fields that `disabled_fields` drops. Leaves out the status, and
 //! exceptions for stored objects that are no longer valid, which cannot occur here.
+//!
+//! The rules are tables, one for each type of the API. `rules` defines their vocabulary and applies them.
 
 mod affinity;
 pub(crate) mod annotations;
-mod claim_template;
-pub(crate) mod container;
+mod container;
 mod deployment;
-mod dns;
 mod env;
-pub(crate) mod fields;
+mod formats;
 pub(crate) mod ip;
 mod locate;
 mod meta;
-mod mounts;
 mod pod;
-mod probe;
-mod projected;
 mod quota;
 mod resources;
+mod rules;
 mod scheduling;
 mod security_context;
 pub mod semantic;
-mod text;
 pub mod update;
 mod volume;
 mod volume_drivers;
@@ -33,26 +30,28 @@ mod windows;
 pub use locate::position;
 
 use crate::errors::FieldError;
+use crate::schema;
 use crate::value::{Data, Value};
+use rules::validate;
 
 /// Validates a new Deployment. Models `ValidateDeployment`.
 pub fn deployment(object: &Value) -> Vec<FieldError> {
-    collect(|errors| deployment::deployment(errors, object, None))
+    validate(object, None, schema::root("apps/v1", "Deployment"), &[meta::NEW_OBJECT, deployment::DEPLOYMENT])
 }
 
 /// Validates a new ReplicaSet. Models `ValidateReplicaSet`.
 pub fn replica_set(object: &Value) -> Vec<FieldError> {
-    collect(|errors| deployment::replica_set(errors, object, None))
+    validate(object, None, schema::root("apps/v1", "ReplicaSet"), &[meta::NEW_OBJECT, deployment::REPLICA_SET])
 }
 
 /// Validates a new Pod. Models `ValidatePodCreate`.
 pub fn pod(object: &Value) -> Vec<FieldError> {
-    collect(|errors| pod::pod(errors, object))
+    validate(object, None, schema::root("v1", "Pod"), pod::POD)
 }
 
 /// Validates a new ResourceQuota. Models `ValidateResourceQuota`.
 pub fn resource_quota(object: &Value) -> Vec<FieldError> {
-    collect(|errors| quota::resource_quota(errors, object))
+    validate(object, None, Some(schema::resource_quota()), quota::QUOTA)
 }
 
 /// Restores the empty lists and maps that `written` has and the decoded `object` lacks.
@@ -89,19 +88,5 @@ fn is_empty(value: &Value) -> bool {
         Data::List(items) => items.is_empty(),
         Data::Map(members) => members.is_empty(),
         _ => false,
-    }
-}
-
-fn collect(validate: impl FnOnce(&mut fields::Errors)) -> Vec<FieldError> {
-    let mut errors = fields::Errors::default();
-    validate(&mut errors);
-    errors.reported()
-}
-
-/// Parses a JSON list. Returns `None` for anything else. The YAML parser is sufficient because JSON is valid YAML.
-fn json_list(text: &str) -> Option<Vec<Value>> {
-    match crate::yaml::parse_documents(text).into_iter().next()?.ok()?.value.data {
-        Data::List(items) => Some(items),
-        _ => None,
     }
 }

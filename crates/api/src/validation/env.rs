@@ -1,13 +1,53 @@
-//! Validates environment variables. Models `ValidateEnv` and `ValidateEnvFrom` of `pkg/apis/core/validation`.
+//! Rules for environment variables and the downward API. Models `ValidateEnv` and `ValidateEnvFrom` of
+//! `pkg/apis/core/validation`.
 
-use super::container::visit_containers;
-use super::fields::*;
-use super::text::{dns1123_label, dns1123_subdomain, dns1123_subdomain_prefix, is_config_map_key, is_relaxed_env_var_name};
-use super::text::{label_key, path_no_backsteps};
+use super::formats::*;
+use super::rules::{Report, Rule, Rule::*, Rules};
 use crate::errors::FieldError;
-use crate::value::Value;
+use crate::field::Field;
+use crate::names::{consists_of, is_label_key, problems, too_long_for_subdomain};
 
-const ENV_FIELD_PATHS: &[&str] = &[
+pub(super) const VARIABLE: Rules = &[Required("name", &[VARIABLE_NAME]), Set("valueFrom", VALUE_FROM)];
+
+const VALUE_FROM: Rules = &[
+    Set("fieldRef", FIELD_REF),
+    Set("resourceFieldRef", &[RESOURCE, DIVISOR]),
+    Set("configMapKeyRef|secretKeyRef", &[At("name", &[SUBDOMAIN]), Required("key", &[Format(config_key)])]),
+    Set("fileKeyRef", &[Required("key", &[VARIABLE_NAME]), Required("volumeName", &[DNS_LABEL]), Required("path", &[NO_BACKSTEPS])]),
+    First(&[
+        If(
+            |from| from.count(VALUE_SOURCES) == 0,
+            &[InvalidAs("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`")],
+        ),
+        If(|from| !from.sibling("value").text().is_empty(), &[InvalidAs("", "may not be specified when `value` is not empty")]),
+        If(|from| from.count(VALUE_SOURCES) > 1, SEVERAL_SOURCES),
+    ]),
+];
+
+const VALUE_SOURCES: &str = "fieldRef|resourceFieldRef|configMapKeyRef|secretKeyRef|fileKeyRef";
+const SEVERAL_SOURCES: Rules = &[InvalidAs("", "may not have more than one field specified at a time")];
+
+/// An item of `envFrom`.
+pub(super) const SOURCE: Rules = &[
+    Filled("prefix", &[VARIABLE_NAME]),
+    Required("configMapRef|secretRef.name", &[NAME_PREFIX]),
+    ReportedAt(
+        "envFrom",
+        &[
+            If(|from| from.count("configMapRef|secretRef") == 0, &[InvalidAs("", "must specify one of: `configMapRef` or `secretRef`")]),
+            If(|from| from.count("configMapRef|secretRef") > 1, SEVERAL_SOURCES),
+        ],
+    ),
+];
+
+const VARIABLE_NAME: Rule = If(
+    |name| !name.text().bytes().all(|c| matches!(c, b' '..=b'~') && c != b'='),
+    &[Invalid("a valid environment variable name must consist only of printable ASCII characters other than '='")],
+);
+
+pub(super) const FIELD_REF: Rules = &[First(&[Required("apiVersion", &[]), Required("fieldPath", &[Check(field_path)])])];
+
+const IN_VARIABLES: &[&str] = &[
     "metadata.name",
     "metadata.namespace",
     "metadata.uid",
@@ -18,211 +58,74 @@ const ENV_FIELD_PATHS: &[&str] = &[
     "status.podIP",
     "status.podIPs",
 ];
+const IN_VOLUMES: &[&str] = &["metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"];
 
-/// Pod fields that a downward API volume can contain.
-pub(super) const VOLUME_FIELD_PATHS: &[&str] =
-    &["metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"];
+/// Paths that the server knows, but offers neither in variables nor in volumes.
+const NOT_OFFERED: &[&str] = &["spec.restartPolicy", "spec.schedulerName", "status.phase"];
 
-const RESOURCE_FIELD_PATHS: &[&str] =
+const RESOURCES: &[&str] =
     &["limits.cpu", "limits.ephemeral-storage", "limits.memory", "requests.cpu", "requests.ephemeral-storage", "requests.memory"];
 
-/// All field paths that exist. Not every one is valid for every use. `spec.host` is the old name of `spec.nodeName`.
-const FIELD_LABELS: &[&str] = &[
-    "metadata.annotations",
-    "metadata.labels",
-    "metadata.name",
-    "metadata.namespace",
-    "metadata.uid",
-    "spec.nodeName",
-    "spec.restartPolicy",
-    "spec.serviceAccountName",
-    "spec.schedulerName",
-    "status.phase",
-    "status.hostIP",
-    "status.hostIPs",
-    "status.podIP",
-    "status.podIPs",
-    "spec.host",
-];
+pub(super) const RESOURCE: Rule = Required("resource", &[If(|name| resource_noun(name).is_none(), &[Unsupported(RESOURCES)])]);
+pub(super) const DIVISOR: Rule = Set("divisor", &[Check(divisor)]);
 
-/// Models `ValidateEnv`.
-pub(super) fn env(errors: &mut Errors, variables: &[Value], path: &Path) {
-    for (i, variable) in variables.iter().enumerate() {
-        let path = path.index(i);
-        let name = text(variable, "name");
-        if required(errors, &path.child("name"), name) {
-            invalid_each(errors, &path.child("name"), name, is_relaxed_env_var_name(name));
-        }
-        if let Some(source) = get(variable, "valueFrom") {
-            value_from(errors, source, text(variable, "value"), &path.child("valueFrom"));
-        }
-    }
+fn config_key(key: &str) -> Vec<String> {
+    const MALFORMED: &str = "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or \
+        'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
+    problems(&[
+        too_long_for_subdomain(key),
+        (!consists_of(key, "-._"), MALFORMED),
+        (key == ".", "must not be '.'"),
+        (key == "..", "must not be '..'"),
+        (key != ".." && key.starts_with(".."), "must not start with '..'"),
+    ])
 }
 
-/// Models `validateEnvVarValueFrom`.
-fn value_from(errors: &mut Errors, source: &Value, value: &str, path: &Path) {
-    let mut sources = 0;
-    let mut count_source = |key: &str| get(source, key).inspect(|_| sources += 1);
-    if let Some(field) = count_source("fieldRef") {
-        object_field_selector(errors, field, ENV_FIELD_PATHS, &path.child("fieldRef"));
-    }
-    if let Some(field) = count_source("resourceFieldRef") {
-        resource_field_selector(errors, field, false, &path.child("resourceFieldRef"));
-    }
-    for key in ["configMapKeyRef", "secretKeyRef"] {
-        if let Some(reference) = count_source(key) {
-            key_selector(errors, reference, &path.child(key));
+/// Checks a path such as `spec.nodeName` or `metadata.labels['app']`. `spec.host` is the old name of `spec.nodeName`.
+fn field_path(field: &Field, report: &mut Report) {
+    let (reference, version) = (field.parent(), field.sibling("apiVersion").text());
+    let path = if field.text() == "spec.host" { "spec.nodeName" } else { field.text() };
+    let offered = if reference.parent().key() == "valueFrom" { IN_VARIABLES } else { IN_VOLUMES };
+    let (problem, culprit) = match path.strip_suffix("']").and_then(|path| path.split_once("['")) {
+        _ if version != "v1" => ("unsupported pod version", version),
+        Some(("metadata.annotations", key)) => return report.format(reference, &key.to_lowercase(), is_label_key),
+        Some(("metadata.labels", key)) => return report.format(reference, key, is_label_key),
+        Some((map, _)) if !map.is_empty() => ("field label does not support subscript", path),
+        _ if offered.contains(&path) => return,
+        _ if [IN_VARIABLES, IN_VOLUMES, NOT_OFFERED].iter().any(|known| known.contains(&path)) => {
+            return report.push(FieldError::not_supported(field, path, offered));
         }
-    }
-    if let Some(reference) = count_source("fileKeyRef") {
-        file_key_selector(errors, reference, &path.child("fileKeyRef"));
-    }
-    let detail = match (sources, value.is_empty()) {
-        (0, _) => "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`",
-        (_, false) => "may not be specified when `value` is not empty",
-        (2.., _) => "may not have more than one field specified at a time",
-        _ => return,
+        _ => ("field label not supported", path),
     };
-    errors.push(FieldError::invalid(path, "", detail));
+    report.invalid(field, &format!("error converting fieldPath: {problem}: {culprit}"));
 }
 
-/// Validates a reference to a field of the Pod. Models `validateObjectFieldSelector`.
-pub(super) fn object_field_selector(errors: &mut Errors, selector: &Value, valid: &[&str], path: &Path) {
-    let field_path = text(selector, "fieldPath");
-    if !required(errors, &path.child("apiVersion"), text(selector, "apiVersion")) || !required(errors, &path.child("fieldPath"), field_path)
-    {
-        return;
-    }
-    let internal = match convert_field_label(text(selector, "apiVersion"), field_path) {
-        Ok(internal) => internal,
-        Err(error) => {
-            let detail = format!("error converting fieldPath: {error}");
-            errors.push(FieldError::invalid(path.child("fieldPath"), field_path, detail));
-            return;
-        }
-    };
-    match split_maybe_subscripted_path(internal) {
-        Some(("metadata.annotations", key)) => label_key(errors, path, &key.to_lowercase()),
-        Some((_, key)) => label_key(errors, path, key),
-        None if !valid.contains(&internal) => {
-            errors.push(FieldError::not_supported(path.child("fieldPath"), internal, valid));
-        }
-        None => {}
+/// Returns what messages call a resource such as `limits.cpu`, or `None` if a container cannot refer to it.
+fn resource_noun(name: &Field) -> Option<&'static str> {
+    match name.text().split_once('.').filter(|(list, _)| ["limits", "requests"].contains(list))?.1 {
+        "cpu" => Some("cpu"),
+        "memory" => Some("memory"),
+        "ephemeral-storage" => Some("local ephemeral storage"),
+        other => other.starts_with("hugepages-").then_some("hugepages"),
     }
 }
 
-/// Models `ConvertDownwardAPIFieldLabel`.
-fn convert_field_label<'a>(version: &str, label: &'a str) -> Result<&'a str, String> {
-    if version != "v1" {
-        return Err(format!("unsupported pod version: {version}"));
-    }
-    match split_maybe_subscripted_path(label) {
-        Some(("metadata.annotations" | "metadata.labels", _)) => Ok(label),
-        Some(_) => Err(format!("field label does not support subscript: {label}")),
-        None if label == "spec.host" => Ok("spec.nodeName"),
-        None if FIELD_LABELS.contains(&label) => Ok(label),
-        None => Err(format!("field label not supported: {label}")),
+fn divisor(field: &Field, report: &mut Report) {
+    let resource = field.sibling("resource");
+    let (Some(divisor), Some(noun)) = (field.quantity(), resource_noun(&resource)) else { return };
+    let (valid, separator) =
+        if noun == "cpu" { ("1m and 1", " and ") } else { ("1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei", ", ") };
+    if divisor.sign() != 0 && !valid.split(separator).any(|text| text == divisor.canonical()) {
+        report.invalid(&resource.reported_at(field), &format!("only divisor's values {valid} are supported with the {noun} resource"));
     }
 }
 
-/// Splits `metadata.labels['key']` into path and key. Models `SplitMaybeSubscriptedPath`.
-fn split_maybe_subscripted_path(field_path: &str) -> Option<(&str, &str)> {
-    field_path.strip_suffix("']")?.split_once("['").filter(|(path, _)| !path.is_empty())
-}
-
-/// Models `validateContainerResourceFieldSelector`.
-pub(super) fn resource_field_selector(errors: &mut Errors, selector: &Value, in_volume: bool, path: &Path) {
-    let resource = text(selector, "resource");
-    let huge_pages = ["requests.hugepages-", "limits.hugepages-"].iter().any(|prefix| resource.starts_with(prefix));
-    if in_volume && text(selector, "containerName").is_empty() {
-        errors.push(FieldError::required(path.child("containerName"), ""));
-    } else if required(errors, &path.child("resource"), resource) && !RESOURCE_FIELD_PATHS.contains(&resource) && !huge_pages {
-        errors.push(FieldError::not_supported(path.child("resource"), resource, RESOURCE_FIELD_PATHS));
+/// Checks the volume of a `fileKeyRef`. If several volumes have its name, the last one counts.
+pub(super) fn file_volume(name: &Field, report: &mut Report) {
+    let volumes = name.up("spec").get("volumes");
+    match volumes.column("name").iter().rposition(|volume| *volume == name.text()) {
+        None => report.check(name, &[NotFound]),
+        Some(index) if !volumes.item(index).has("emptyDir") => report.invalid(name, "referenced volume must be of type emptyDir"),
+        Some(_) => {}
     }
-    if let Some(divisor) = get(selector, "divisor").and_then(quantity).filter(|divisor| divisor.sign() != 0) {
-        resource_divisor(errors, resource, &divisor.canonical(), &path.child("divisor"));
-    }
-}
-
-/// Models `validateContainerResourceDivisor`.
-fn resource_divisor(errors: &mut Errors, resource: &str, divisor: &str, path: &Path) {
-    const BYTES: &[&str] = &["1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei"];
-    let (valid, which) = match resource {
-        "limits.cpu" | "requests.cpu" => (&["1m", "1"][..], "cpu"),
-        "limits.memory" | "requests.memory" => (BYTES, "memory"),
-        "limits.ephemeral-storage" | "requests.ephemeral-storage" => (BYTES, "local ephemeral storage"),
-        _ if resource.starts_with("requests.hugepages-") || resource.starts_with("limits.hugepages-") => (BYTES, "hugepages"),
-        _ => return,
-    };
-    if !valid.contains(&divisor) {
-        let values = if which == "cpu" { "1m and 1".to_string() } else { BYTES.join(", ") };
-        errors.push(FieldError::invalid(path, resource, format!("only divisor's values {values} are supported with the {which} resource")));
-    }
-}
-
-/// Models `validateConfigMapKeySelector` and `validateSecretKeySelector`.
-fn key_selector(errors: &mut Errors, reference: &Value, path: &Path) {
-    dns1123_subdomain(errors, &path.child("name"), text(reference, "name"));
-    let key = text(reference, "key");
-    if required(errors, &path.child("key"), key) {
-        invalid_each(errors, &path.child("key"), key, is_config_map_key(key));
-    }
-}
-
-/// Models `validateFileKeySelector`.
-fn file_key_selector(errors: &mut Errors, reference: &Value, path: &Path) {
-    let (key, volume, file) = (text(reference, "key"), text(reference, "volumeName"), text(reference, "path"));
-    if required(errors, &path.child("key"), key) {
-        invalid_each(errors, &path.child("key"), key, is_relaxed_env_var_name(key));
-    }
-    if required(errors, &path.child("volumeName"), volume) {
-        dns1123_label(errors, &path.child("volumeName"), volume);
-    }
-    if required(errors, &path.child("path"), file) {
-        path_no_backsteps(errors, &path.child("path"), file);
-    }
-}
-
-/// Models `ValidateEnvFrom`.
-pub(super) fn env_from(errors: &mut Errors, sources: &[Value], list_path: &Path) {
-    for (i, source) in sources.iter().enumerate() {
-        let path = list_path.index(i);
-        let prefix = text(source, "prefix");
-        if !prefix.is_empty() {
-            invalid_each(errors, &path.child("prefix"), prefix, is_relaxed_env_var_name(prefix));
-        }
-        let mut count = 0;
-        for key in ["configMapRef", "secretRef"] {
-            let Some(reference) = get(source, key) else { continue };
-            count += 1;
-            let path = path.child(key).child("name");
-            if required(errors, &path, text(reference, "name")) {
-                dns1123_subdomain_prefix(errors, &path, text(reference, "name"));
-            }
-        }
-        match count {
-            0 => errors.push(FieldError::invalid(list_path, "", "must specify one of: `configMapRef` or `secretRef`")),
-            1 => {}
-            _ => errors.push(FieldError::invalid(list_path, "", "may not have more than one field specified at a time")),
-        }
-    }
-}
-
-/// Checks that `fileKeyRef` refers to an `emptyDir` volume. Models `validateFileKeyRefVolumes`.
-pub(super) fn file_key_ref_volumes(errors: &mut Errors, spec: &Value, path: &Path) {
-    visit_containers(spec, path, |container, path| {
-        for (i, variable) in items(container, "env").iter().enumerate() {
-            let Some(reference) = get(variable, "valueFrom").and_then(|source| get(source, "fileKeyRef")) else { continue };
-            let name = text(reference, "volumeName");
-            let path = path.child("env").index(i).child("valueFrom.fileKeyRef.volumeName");
-            // If several volumes have the same name, upstream uses the last one.
-            match items(spec, "volumes").iter().rfind(|volume| text(volume, "name") == name) {
-                None => errors.push(FieldError::not_found(path, name)),
-                Some(volume) if get(volume, "emptyDir").is_none() => {
-                    errors.push(FieldError::invalid(path, name, "referenced volume must be of type emptyDir"));
-                }
-                Some(_) => {}
-            }
-        }
-    });
 }

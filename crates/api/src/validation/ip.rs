@@ -4,38 +4,27 @@
 //! Go's `ParseIPSloppy` accepts leading zeros. The strict parser `netip.ParseAddr` also accepts zones (`fe80::1%eth0`),
 //! but it only gets addresses that `ParseIPSloppy` has accepted. So Rust's parser, which rejects zones, can replace it.
 
-use super::fields::{Errors, Path};
-use crate::errors::FieldError;
 use crate::go_text::quote;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 /// Models `IsValidIPForLegacyField`.
-pub(super) fn legacy_ip(errors: &mut Errors, path: &Path, value: &str) {
-    let Some(address) = parse_ip_sloppy(value) else {
-        errors.push(FieldError::invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"));
-        return;
+pub(super) fn address(value: &str) -> Vec<String> {
+    let problem = match parse_ip_sloppy(value) {
+        None => "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)",
+        Some(_) if value.parse::<IpAddr>().is_err() => "must not have leading 0s",
+        Some(address) if address != address.to_canonical() => "must not be an IPv4-mapped IPv6 address",
+        Some(_) => return Vec::new(),
     };
-    if value.parse::<IpAddr>().is_err() {
-        errors.push(FieldError::invalid(path, value, "must not have leading 0s"));
-    } else if matches!(address, IpAddr::V6(address) if address.to_ipv4_mapped().is_some()) {
-        errors.push(FieldError::invalid(path, value, "must not be an IPv4-mapped IPv6 address"));
-    }
+    vec![problem.to_string()]
 }
 
 /// Models `GetWarningsForIP`.
-pub(crate) fn warnings_for_ip(path: &Path, value: &str) -> Option<String> {
-    let address = parse_ip_sloppy(value)?;
-    let quoted = quote(value);
-    let mapped = match address {
-        IpAddr::V4(_) => None,
-        IpAddr::V6(address) => address.to_ipv4_mapped(),
-    };
-    let preferred = mapped.map(IpAddr::V4).unwrap_or(address).to_string();
-    if mapped.is_some() || value.parse::<IpAddr>().is_err() {
-        return Some(format!("{path}: non-standard IP address {quoted} is invalid: use \"{preferred}\""));
+pub(crate) fn warning(value: &str) -> Option<String> {
+    let (quoted, preferred) = (quote(value), parse_ip_sloppy(value)?.to_canonical().to_string());
+    if !address(value).is_empty() {
+        return Some(format!("non-standard IP address {quoted} is invalid: use \"{preferred}\""));
     }
-    let canonical = address.is_ipv4() || preferred == value;
-    (!canonical).then(|| format!("{path}: IPv6 address {quoted} should be in RFC 5952 canonical format (\"{preferred}\")"))
+    (preferred != value).then(|| format!("IPv6 address {quoted} should be in RFC 5952 canonical format (\"{preferred}\")"))
 }
 
 /// Parses an address that may have leading zeros, such as `010.0.0.1`. Models `ParseIPSloppy`.

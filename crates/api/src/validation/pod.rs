@@ -1,247 +1,134 @@
-//! Validates Pods and their specs. Models `ValidatePodSpec` and `ValidatePodCreate` of `pkg/apis/core/validation`.
+//! Rules for Pods, Pod templates and their specs. Models `ValidatePodCreate`, `ValidatePodTemplateSpec` and
+//! `ValidatePodSpec` of `pkg/apis/core/validation`.
 
-use super::affinity::affinity;
-use super::annotations::{app_armor_annotations_match, pod_annotations, seccomp_annotations_match};
-use super::container::{self, PodContext, required_enum, visit_containers};
-use super::dns::{dns_config, host_aliases, hostname_override};
-use super::env::file_key_ref_volumes;
-use super::fields::*;
-use super::meta::{labels, object_meta};
-use super::resources::{ResourceOwner, pod_resources, resource_requirements};
-use super::scheduling::{readiness_gates, scheduling_gates, tolerations, topology_spread_constraints};
-use super::security_context::pod_security_context;
-use super::text::{dns1123_label, dns1123_subdomain, in_range};
-use super::volume::{PodIdentity, volumes};
-use super::windows::{operating_system, windows_host_process_pod};
-use crate::errors::{BadValue, FieldError};
-use crate::value::Value;
-use std::collections::BTreeSet;
+use super::annotations::{self, MIRROR_POD};
+use super::formats::*;
+use super::meta::{ANNOTATIONS, LABEL_MAP, LABELS, NEW_OBJECT};
+use super::rules::{Report, Rule::*, Rules};
+use super::{affinity, container, env, ip, resources, scheduling, security_context, volume, windows};
+use crate::errors::FieldError;
+use crate::field::{CONTAINERS, Field};
 
-/// The object that a Pod spec belongs to.
-#[derive(Clone, Copy)]
-pub(super) struct Owner<'a> {
-    /// The Pod's metadata. `None` for a template.
-    pub(super) pod_metadata: Option<&'a Value>,
-    /// The stored spec, if this is an update.
-    pub(super) old_spec: Option<&'a Value>,
+pub(super) const POD: Rules = &[NEW_OBJECT, Set("metadata.annotations", annotations::OF_POD), At("spec", SPEC), At("spec", NEW_POD_SPEC)];
+
+pub(super) const TEMPLATE: Rules = &[
+    Set("metadata", &[ReportedAt("template", &[LABELS, ANNOTATIONS, Set("annotations", annotations::OF_POD)])]),
+    At("spec", &[All(SPEC), All(annotations::SAME_PROFILES)]),
+    Filled("spec.ephemeralContainers", &[Forbidden("ephemeral containers not allowed in pod template")]),
+];
+
+const NEW_POD_SPEC: Rules = &[
+    Set(
+        "volumes[].projected.sources[].serviceAccountToken",
+        &[If(
+            |token| token.up("spec").get("serviceAccountName").text().is_empty(),
+            &[Forbidden("must not be specified when serviceAccountName is not set")],
+        )],
+    ),
+    At("containers|initContainers[]", &[container::TRIMMED_IMAGE]),
+    Filled("ephemeralContainers", &[Forbidden("cannot be set on create")]),
+    If(
+        |spec| spec.get("schedulingGates").len() > 0,
+        &[Filled("nodeName", &[Forbidden("cannot be set until all schedulingGates have been cleared")])],
+    ),
+    All(annotations::SAME_PROFILES),
+];
+
+const SPEC: Rules = &[
+    Unset("terminationGracePeriodSeconds", &[Missing("")]),
+    At("volumes[]", volume::VOLUME),
+    At("resourceClaims[]", &[First(&[Check(claim_of_static_pod), All(RESOURCE_CLAIM)])]),
+    All(container::LISTS),
+    Set("resources", resources::OF_POD),
+    If(|spec| spec.get("hostNetwork").is_true(), HOST_NETWORK),
+    Required("restartPolicy", &[OneOf(&["Always", "OnFailure", "Never"])]),
+    Required("dnsPolicy", &[OneOf(&["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"])]),
+    Set("nodeSelector", &[LABEL_MAP]),
+    At("securityContext", security_context::OF_POD),
+    Set("affinity", affinity::AFFINITY),
+    First(&[Match("dnsPolicy", &[("None", OWN_NAMESERVERS)]), Set("dnsConfig", DNS_CONFIG)]),
+    All(scheduling::GATES),
+    At("topologySpreadConstraints[]", scheduling::SPREAD_CONSTRAINT),
+    All(windows::HOST_PROCESSES),
+    If(|spec| spec.get("hostUsers").is_false(), OWN_USERS),
+    Set("hostnameOverride", HOSTNAME_OVERRIDE),
+    Filled("serviceAccountName|nodeName", &[SUBDOMAIN]),
+    Set("activeDeadlineSeconds", &[Between(1, i32::MAX)]),
+    Filled("hostname|subdomain", &[DNS_LABEL]),
+    At("tolerations[]", scheduling::TOLERATION),
+    At("hostAliases[]", &[At("ip", &[Format(ip::address)]), At("hostnames[]", &[SUBDOMAIN])]),
+    Filled("priorityClassName", &[SUBDOMAIN]),
+    Set("runtimeClassName", &[SUBDOMAIN]),
+    Set("preemptionPolicy", &[Required("", &[OneOf(&["PreemptLowerPriority", "Never"])])]),
+    Set("overhead", resources::OVERHEAD),
+    If(|spec| spec.has("os"), windows::OPERATING_SYSTEM),
+    At(CONTAINERS, &[At("env[].valueFrom.fileKeyRef.volumeName", &[Check(env::file_volume)])]),
+];
+
+const CLAIM_SOURCES: &str = "resourceClaimName|resourceClaimTemplateName";
+
+const RESOURCE_CLAIM: Rules = &[
+    Required("name", &[First(&[Repeated("resourceClaims", &[Duplicate]), DNS_LABEL])]),
+    If(|claim| claim.count(CLAIM_SOURCES) == 0, &[Invalid("must specify one of: `resourceClaimName`, `resourceClaimTemplateName`")]),
+    If(
+        |claim| claim.count(CLAIM_SOURCES) > 1,
+        &[Invalid("at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified")],
+    ),
+    Set(CLAIM_SOURCES, &[SUBDOMAIN]),
+];
+
+/// A template may leave the host port unset.
+const HOST_NETWORK: Rules = &[At(
+    "containers[].ports[].hostPort",
+    &[If(
+        |port| (port.int() != 0 || port.pod().is_root()) && port.int() != port.sibling("containerPort").int(),
+        &[Invalid("must match `containerPort` when `hostNetwork` is true")],
+    )],
+)];
+
+const NEEDS_HOST_USERS: Rules = &[Forbidden("when `hostUsers` is false")];
+
+const OWN_USERS: Rules = &[
+    Filled("hostNetwork", NEEDS_HOST_USERS),
+    Filled("hostPID", &[ReportedAt("spec.HostPID", NEEDS_HOST_USERS)]),
+    Filled("hostIPC", &[ReportedAt("spec.HostIPC", NEEDS_HOST_USERS)]),
+    At(CONTAINERS, &[Filled("volumeDevices", NEEDS_HOST_USERS)]),
+];
+
+const HOSTNAME_OVERRIDE: Rules = &[
+    If(|name| name.sibling("setHostnameAsFQDN").is_true(), &[Forbidden("may not be specified when setHostnameAsFQDN is true")]),
+    If(|name| name.sibling("hostNetwork").is_true(), &[Forbidden("may not be specified when hostNetwork is true")]),
+    MaxBytes(64),
+    SUBDOMAIN,
+];
+
+const OWN_NAMESERVERS: Rules = &[
+    Unset("dnsConfig", &[Missing("must provide `dnsConfig` when `dnsPolicy` is None")]),
+    Empty("dnsConfig.nameservers", &[Missing("must provide at least one DNS nameserver when `dnsPolicy` is None")]),
+];
+
+const DNS_CONFIG: Rules = &[
+    Set("nameservers", &[If(|list| list.len() > 3, &[Invalid("must not have more than 3 nameservers")]), At("[]", &[Format(ip::address)])]),
+    Set("searches", SEARCH_DOMAINS),
+    Empty("options[].name", &[ReportedAt("options[]", &[Missing("must not be empty")])]),
+];
+
+const SEARCH_DOMAINS: Rules = &[
+    If(|list| list.len() > 32, &[Invalid("must not have more than 32 search paths")]),
+    If(
+        |list| list.texts().join(" ").len() > 2048,
+        &[Invalid("must not have more than 2048 characters (including spaces) in the search list")],
+    ),
+    At("[]", &[If(|domain| domain.text() != ".", &[Check(domain_without_final_dot)])]),
+];
+
+fn domain_without_final_dot(domain: &Field, report: &mut Report) {
+    report.format(domain, domain.text().strip_suffix('.').unwrap_or(domain.text()), search_domain);
 }
 
-/// Models `ValidatePodCreate`.
-pub(super) fn pod(errors: &mut Errors, object: &Value) {
-    let empty = Value::map([]);
-    let (meta, spec) = (get(object, "metadata").unwrap_or(&empty), get(object, "spec").unwrap_or(&empty));
-    let (meta_path, path) = (Path::new("metadata"), Path::new("spec"));
-    object_meta(errors, meta, &meta_path);
-    pod_annotations(errors, meta, spec, &meta_path.child("annotations"));
-    pod_spec(errors, spec, Owner { pod_metadata: Some(meta), old_spec: None }, &path);
-    service_account_tokens(errors, spec, &path.child("volumes"));
-    for key in ["containers", "initContainers"] {
-        for (i, container) in items(spec, key).iter().enumerate() {
-            container::container_only_for_pod(errors, container, &path.child(key).index(i));
-        }
-    }
-    if !items(spec, "ephemeralContainers").is_empty() {
-        errors.push(FieldError::forbidden(path.child("ephemeralContainers"), "cannot be set on create"));
-    }
-    if !text(spec, "nodeName").is_empty() && !items(spec, "schedulingGates").is_empty() {
-        let detail = "cannot be set until all schedulingGates have been cleared";
-        errors.push(FieldError::forbidden(path.child("nodeName"), detail));
-    }
-    seccomp_annotations_match(errors, meta, spec, &path);
-    app_armor_annotations_match(errors, meta, spec, &path);
-}
-
-fn service_account_tokens(errors: &mut Errors, spec: &Value, path: &Path) {
-    if !text(spec, "serviceAccountName").is_empty() {
-        return;
-    }
-    for (i, volume) in items(spec, "volumes").iter().enumerate() {
-        let Some(projected) = get(volume, "projected") else { continue };
-        for (j, source) in items(projected, "sources").iter().enumerate() {
-            if get(source, "serviceAccountToken").is_some() {
-                let path = path.index(i).child("projected.sources").index(j).child("serviceAccountToken");
-                errors.push(FieldError::forbidden(path, "must not be specified when serviceAccountName is not set"));
-            }
-        }
-    }
-}
-
-/// Models `ValidatePodSpec`.
-pub(super) fn pod_spec(errors: &mut Errors, spec: &Value, owner: Owner<'_>, path: &Path) {
-    if get(spec, "terminationGracePeriodSeconds").is_none() {
-        errors.push(FieldError::required(path.child("terminationGracePeriodSeconds"), ""));
-    }
-    let is_pod = owner.pod_metadata.is_some();
-    let identity = PodIdentity { name: owner.pod_metadata.map(|meta| text(meta, "name")).unwrap_or_default(), is_pod };
-    let volumes = volumes(errors, items(spec, "volumes"), identity, &path.child("volumes"));
-    let claims = items(spec, "resourceClaims").iter().map(|claim| text(claim, "name")).filter(|name| !name.is_empty()).collect();
-    let pod = PodContext { spec, volumes, claims, resource_is_pod: is_pod };
-    resource_claims(errors, spec, owner.pod_metadata, &path.child("resourceClaims"));
-    container::containers(errors, &pod, &path.child("containers"));
-    container::init_containers(errors, &pod, &path.child("initContainers"));
-    container::ephemeral_containers(errors, &pod, &path.child("ephemeralContainers"));
-    pod_resources(errors, spec, &pod.claims, path);
-    host_network_ports(errors, &pod, &path.child("containers"));
-    required_enum(errors, spec, "restartPolicy", &["Always", "OnFailure", "Never"], path);
-    required_enum(errors, spec, "dnsPolicy", &["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"], path);
-    labels(errors, spec, "nodeSelector", &path.child("nodeSelector"));
-    pod_security_context(errors, spec, owner.has_old_selinux_policy(), &path.child("securityContext"));
-    if let Some(value) = get(spec, "affinity") {
-        affinity(errors, value, &path.child("affinity"));
-    }
-    dns_config(errors, spec, &path.child("dnsConfig"));
-    readiness_gates(errors, items(spec, "readinessGates"), &path.child("readinessGates"));
-    scheduling_gates(errors, items(spec, "schedulingGates"), &path.child("schedulingGates"));
-    let constraints = items(spec, "topologySpreadConstraints");
-    topology_spread_constraints(errors, constraints, &path.child("topologySpreadConstraints"));
-    windows_host_process_pod(errors, spec, path);
-    host_users(errors, &pod, path);
-    hostname_override(errors, spec, path);
-    names_in_spec(errors, spec, path);
-    operating_system(errors, spec, path);
-    file_key_ref_volumes(errors, spec, path);
-}
-
-impl Owner<'_> {
-    /// Returns whether the stored spec has a `seLinuxChangePolicy`, in which case all values are allowed. Models
-    /// `useOnlyRecursiveSELinuxChangePolicy`.
-    fn has_old_selinux_policy(&self) -> bool {
-        self.old_spec.and_then(|spec| spec.at_path(&["securityContext", "seLinuxChangePolicy"])).is_some_and(|policy| !policy.is_null())
-    }
-}
-
-/// Validates the remaining simple fields, and the lists that upstream checks between them.
-fn names_in_spec(errors: &mut Errors, spec: &Value, path: &Path) {
-    for key in ["serviceAccountName", "nodeName"] {
-        if !text(spec, key).is_empty() {
-            dns1123_subdomain(errors, &path.child(key), text(spec, key));
-        }
-    }
-    if let Some(seconds) = opt_int(spec, "activeDeadlineSeconds") {
-        in_range(errors, &path.child("activeDeadlineSeconds"), seconds, 1, i64::from(i32::MAX));
-    }
-    for key in ["hostname", "subdomain"] {
-        if !text(spec, key).is_empty() {
-            dns1123_label(errors, &path.child(key), text(spec, key));
-        }
-    }
-    tolerations(errors, items(spec, "tolerations"), &path.child("tolerations"));
-    host_aliases(errors, items(spec, "hostAliases"), &path.child("hostAliases"));
-    if !text(spec, "priorityClassName").is_empty() {
-        dns1123_subdomain(errors, &path.child("priorityClassName"), text(spec, "priorityClassName"));
-    }
-    if let Some(name) = opt_text(spec, "runtimeClassName") {
-        dns1123_subdomain(errors, &path.child("runtimeClassName"), name);
-    }
-    if opt_text(spec, "preemptionPolicy").is_some() {
-        required_enum(errors, spec, "preemptionPolicy", &["PreemptLowerPriority", "Never"], path);
-    }
-    if let Some(overhead) = get(spec, "overhead") {
-        // Like `validateOverhead`, treats the overhead as the limits of a container.
-        let limits = Value::map([("limits", overhead.clone())]);
-        resource_requirements(errors, &limits, ResourceOwner::Container, &BTreeSet::new(), &path.child("overhead"));
-    }
-}
-
-/// Models `validatePodResourceClaims`.
-fn resource_claims(errors: &mut Errors, spec: &Value, pod_metadata: Option<&Value>, path: &Path) {
-    const CLAIM: &[GoField] = &[
-        GoField("Name", "name", GoKind::Text),
-        GoField("ResourceClaimName", "resourceClaimName", GoKind::Nullable),
-        GoField("ResourceClaimTemplateName", "resourceClaimTemplateName", GoKind::Nullable),
-    ];
-    let is_mirror = pod_metadata.is_some_and(|meta| pairs(meta, "annotations").any(|(key, _)| key == "kubernetes.io/config.mirror"));
-    let mut names = BTreeSet::new();
-    for (i, claim) in items(spec, "resourceClaims").iter().enumerate() {
-        if is_mirror {
-            // Upstream builds the path from an empty name, which is printed as an index.
-            errors.push(FieldError::forbidden("[]", "static pods do not support resource claims"));
-            continue;
-        }
-        let (name, path) = (text(claim, "name"), path.index(i));
-        if required(errors, &path.child("name"), name) {
-            if names.insert(name) {
-                dns1123_label(errors, &path.child("name"), name);
-            } else {
-                errors.push(FieldError::duplicate(path.child("name"), name));
-            }
-        }
-        let sources = ["resourceClaimName", "resourceClaimTemplateName"];
-        let detail = match sources.iter().filter(|key| get(claim, key).is_some()).count() {
-            0 => "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`",
-            1 => "",
-            _ => "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified",
-        };
-        if !detail.is_empty() {
-            errors.push(FieldError::invalid(&path, go_struct(claim, CLAIM), detail));
-        }
-        for key in sources {
-            if let Some(name) = opt_text(claim, key) {
-                dns1123_subdomain(errors, &path.child(key), name);
-            }
-        }
-    }
-}
-
-/// Models `validatePodHostNetworkDeps`. In a template, the host port may be unset.
-fn host_network_ports(errors: &mut Errors, pod: &PodContext<'_>, path: &Path) {
-    if !flag(pod.spec, "hostNetwork") {
-        return;
-    }
-    for (i, container) in items(pod.spec, "containers").iter().enumerate() {
-        for (j, port) in items(container, "ports").iter().enumerate() {
-            let (host_port, container_port) = (int(port, "hostPort"), int(port, "containerPort"));
-            if (pod.resource_is_pod || host_port != 0) && host_port != container_port {
-                let path = path.index(i).child("ports").index(j).child("hostPort");
-                errors.push(FieldError::invalid(path, host_port, "must match `containerPort` when `hostNetwork` is true"));
-            }
-        }
-    }
-}
-
-/// Rejects the host's namespaces for a Pod with its own user namespace. Models `validateHostUsers`.
-fn host_users(errors: &mut Errors, pod: &PodContext<'_>, path: &Path) {
-    if pod.host_users() {
-        return;
-    }
-    for (key, name) in [("hostNetwork", "hostNetwork"), ("hostPID", "HostPID"), ("hostIPC", "HostIPC")] {
-        if flag(pod.spec, key) {
-            errors.push(FieldError::forbidden(path.child(name), "when `hostUsers` is false"));
-        }
-    }
-    visit_containers(pod.spec, path, |container, path| {
-        if !items(container, "volumeDevices").is_empty() {
-            errors.push(FieldError::forbidden(path.child("volumeDevices"), "when `hostUsers` is false"));
-        }
-    });
-}
-
-/// Models `ValidatePodTemplateSpec`.
-pub(super) fn pod_template(errors: &mut Errors, template: &Value, old_spec: Option<&Value>, path: &Path) {
-    let empty = Value::map([]);
-    let (meta, spec) = (get(template, "metadata").unwrap_or(&empty), get(template, "spec").unwrap_or(&empty));
-    let spec_path = path.child("spec");
-    labels(errors, meta, "labels", &path.child("labels"));
-    super::meta::annotations(errors, meta, &path.child("annotations"));
-    pod_annotations(errors, meta, spec, &path.child("annotations"));
-    pod_spec(errors, spec, Owner { pod_metadata: None, old_spec }, &spec_path);
-    seccomp_annotations_match(errors, meta, spec, &spec_path);
-    app_armor_annotations_match(errors, meta, spec, &spec_path);
-    if !items(spec, "ephemeralContainers").is_empty() {
-        let detail = "ephemeral containers not allowed in pod template";
-        errors.push(FieldError::forbidden(spec_path.child("ephemeralContainers"), detail));
-    }
-}
-
-/// Validates the additional rules for a ReplicaSet's template. Models the end of
-/// `ValidatePodTemplateSpecForReplicaSet`.
-pub(super) fn replica_set_template(errors: &mut Errors, spec: &Value, path: &Path) {
-    if text(spec, "restartPolicy") != "Always" {
-        let bad = BadValue::named(text(spec, "restartPolicy"));
-        errors.push(FieldError::not_supported(path.child("restartPolicy"), bad, &["Always"]));
-    }
-    if get(spec, "activeDeadlineSeconds").is_some() {
-        let detail = "activeDeadlineSeconds in ReplicaSet is not Supported";
-        errors.push(FieldError::forbidden(path.child("activeDeadlineSeconds"), detail));
+fn claim_of_static_pod(claim: &Field, report: &mut Report) {
+    if claim.pod().is_root() && claim.pod().get("metadata.annotations").value().get(MIRROR_POD).is_some() {
+        // The server builds this path from an empty name, which it prints as an index.
+        report.push(FieldError::forbidden("[]", "static pods do not support resource claims"));
     }
 }

@@ -1,122 +1,70 @@
-//! Validates ResourceQuotas. Models `ValidateResourceQuota` of `pkg/apis/core/validation`. Leaves out the status.
+//! Rules for ResourceQuotas. Models `ValidateResourceQuota` of `pkg/apis/core/validation`. Leaves out the status.
 
-use super::fields::*;
-use super::meta::object_meta;
-use super::resources::{ResourceOwner, is_standard_quota_resource, resource_list, resource_name, resource_quantity};
-use crate::errors::{BadValue, FieldError};
-use crate::value::Value;
+use super::meta::{NEW_OBJECT, UNKNOWN_OPERATOR};
+use super::resources::{QUOTA_LIMIT, is_standard_in_quota};
+use super::rules::{Report, Rule, Rule::*, Rules};
+use crate::field::Field;
 
-const SCOPES: &[&str] = &[
-    "BestEffort",
-    "CrossNamespacePodAffinity",
-    "NotBestEffort",
-    "NotTerminating",
-    "PriorityClass",
-    "Terminating",
-    "VolumeAttributesClass",
+pub(super) const QUOTA: Rules = &[
+    NEW_OBJECT,
+    At("spec.hard{}", QUOTA_LIMIT),
+    At("spec.scopes[]", &[ReportedAt("scopes", &[Showing(|scope| scope.parent().rejected(), &[KNOWN_SCOPE, Check(fits_resources)])])]),
+    At("spec.scopes", &[Check(|scopes, report| no_opposites(scopes, &scopes.texts(), report))]),
+    At("spec.scopeSelector.matchExpressions[]", &[ReportedAt("matchExpressions", REQUIREMENT)]),
+    At("spec.scopeSelector.matchExpressions", &[Check(|list, report| no_opposites(list, &list.column("scopeName"), report))]),
 ];
 
-/// Models `ValidateResourceQuota`.
-pub(super) fn resource_quota(errors: &mut Errors, object: &Value) {
-    let empty = Value::map([]);
-    object_meta(errors, get(object, "metadata").unwrap_or(&empty), &Path::new("metadata"));
-    let (spec, path) = (get(object, "spec").unwrap_or(&empty), Path::new("spec"));
-    for (name, limit) in resource_list(spec, "hard") {
-        let path = path.child("hard").key(name);
-        resource_name(errors, name, ResourceOwner::Quota, &path);
-        resource_quantity(errors, name, &limit, &path);
+const POD_RESOURCES: &[&str] = &["pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"];
+
+/// Each scope with the standard resources that it can limit.
+const SCOPES: &[(&str, &[&str])] = &[
+    ("BestEffort", &["pods"]),
+    ("CrossNamespacePodAffinity", POD_RESOURCES),
+    ("NotBestEffort", POD_RESOURCES),
+    ("NotTerminating", POD_RESOURCES),
+    ("PriorityClass", POD_RESOURCES),
+    ("Terminating", POD_RESOURCES),
+    ("VolumeAttributesClass", &["persistentvolumeclaims", "requests.storage"]),
+];
+
+const KNOWN_SCOPE: Rule = If(|scope| SCOPES.iter().all(|(name, _)| *name != scope.text()), &[Invalid("unsupported scope")]);
+
+const REQUIREMENT: Rules = &[
+    At("scopeName", &[KNOWN_SCOPE]),
+    At("scopeName", &[ReportedAt("matchExpressions", &[Showing(|scope| scope.up("scopeSelector").rejected(), &[Check(fits_resources)])])]),
+    Match(
+        "scopeName",
+        &[("BestEffort|NotBestEffort|Terminating|NotTerminating|CrossNamespacePodAffinity", &[At("operator", ONLY_EXISTS)])],
+    ),
+    Match("operator", &[("In|NotIn", &[At("values", SOME_VALUES)]), ("Exists|DoesNotExist", &[At("values", NO_VALUES)]), UNKNOWN_OPERATOR]),
+];
+
+const ONLY_EXISTS: Rules = &[If(
+    |operator| operator.text() != "Exists",
+    &[Invalid(
+        "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, \
+         ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
+    )],
+)];
+
+const SOME_VALUES: Rules =
+    &[If(|values| values.len() == 0, &[Missing("must be at least one value when `operator` is 'In' or 'NotIn' for scope selector")])];
+const NO_VALUES: Rules =
+    &[If(|values| values.len() > 0, &[Invalid("must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector")])];
+
+/// Reports one error for each resource of the quota that a scope cannot limit.
+fn fits_resources(scope: &Field, report: &mut Report) {
+    let Some((_, supported)) = SCOPES.iter().find(|(name, _)| *name == scope.text()) else { return };
+    for _ in scope.up("spec").get("hard").pairs().filter(|(name, _)| is_standard_in_quota(name) && !supported.contains(name)) {
+        report.invalid(scope, "unsupported scope applied to resource");
     }
-    scopes(errors, spec, &path.child("scopes"));
-    scope_selector(errors, spec, &path.child("scopeSelector.matchExpressions"));
 }
 
-/// Models `IsResourceQuotaScopeValidForResource`.
-fn is_valid_for_resource(scope: &str, resource: &str) -> bool {
-    let compute = ["cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"];
-    match scope {
-        "Terminating" | "NotTerminating" | "NotBestEffort" | "PriorityClass" | "CrossNamespacePodAffinity" => {
-            resource == "pods" || compute.contains(&resource)
-        }
-        "BestEffort" => resource == "pods",
-        "VolumeAttributesClass" => ["persistentvolumeclaims", "requests.storage"].contains(&resource),
-        _ => true,
-    }
-}
-
-/// Returns the number of resources in the quota that a scope does not support.
-fn count_unsupported_resources(spec: &Value, scope: &str) -> usize {
-    let hard = resource_list(spec, "hard");
-    hard.keys().filter(|name| is_standard_quota_resource(name) && !is_valid_for_resource(scope, name)).count()
-}
-
-fn conflicting_scopes(errors: &mut Errors, scopes: &[&str], bad: &BadValue, path: &Path) {
+/// The error shows `spec.scopes`, even if the scopes come from the selector.
+fn no_opposites(list: &Field, scopes: &[&str], report: &mut Report) {
     for pair in [["BestEffort", "NotBestEffort"], ["NotTerminating", "Terminating"]] {
         if pair.iter().all(|scope| scopes.contains(scope)) {
-            errors.push(FieldError::invalid(path, bad.clone(), "conflicting scopes"));
-        }
-    }
-}
-
-/// Models `validateResourceQuotaScopes`.
-fn scopes(errors: &mut Errors, spec: &Value, path: &Path) {
-    let scopes = texts(spec, "scopes");
-    let bad = BadValue::json(get(spec, "scopes").unwrap_or(&Value::null()));
-    for scope in &scopes {
-        if !SCOPES.contains(scope) {
-            errors.push(FieldError::invalid(path, bad.clone(), "unsupported scope"));
-        }
-        for _ in 0..count_unsupported_resources(spec, scope) {
-            errors.push(FieldError::invalid(path, bad.clone(), "unsupported scope applied to resource"));
-        }
-    }
-    conflicting_scopes(errors, &scopes, &bad, path);
-}
-
-/// Models `validateScopedResourceSelectorRequirement`.
-fn scope_selector(errors: &mut Errors, spec: &Value, path: &Path) {
-    const REQUIREMENT: &[GoField] = &[
-        GoField("ScopeName", "scopeName", GoKind::Text),
-        GoField("Operator", "operator", GoKind::Text),
-        GoField("Values", "values", GoKind::Nullable),
-    ];
-    const SELECTOR: &[GoField] = &[GoField("MatchExpressions", "matchExpressions", GoKind::List(REQUIREMENT))];
-    let Some(selector) = get(spec, "scopeSelector") else { return };
-    let mut scopes = Vec::new();
-    for requirement in items(selector, "matchExpressions") {
-        let (scope, operator) = (text(requirement, "scopeName"), text(requirement, "operator"));
-        if !SCOPES.contains(&scope) {
-            errors.push(FieldError::invalid(path.child("scopeName"), BadValue::named(scope), "unsupported scope"));
-        }
-        for _ in 0..count_unsupported_resources(spec, scope) {
-            errors.push(FieldError::invalid(path, go_struct(selector, SELECTOR), "unsupported scope applied to resource"));
-        }
-        let exists_only = ["BestEffort", "NotBestEffort", "Terminating", "NotTerminating", "CrossNamespacePodAffinity"].contains(&scope);
-        if exists_only && operator != "Exists" {
-            let detail = "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, \
-                          ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
-            errors.push(FieldError::invalid(path.child("operator"), BadValue::named(operator), detail));
-        }
-        scope_operator(errors, requirement, operator, path);
-        scopes.push(scope);
-    }
-    conflicting_scopes(errors, &scopes, &BadValue::json(get(spec, "scopes").unwrap_or(&Value::null())), path);
-}
-
-fn scope_operator(errors: &mut Errors, requirement: &Value, operator: &str, path: &Path) {
-    let values = items(requirement, "values");
-    match operator {
-        "In" | "NotIn" if values.is_empty() => {
-            let detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector";
-            errors.push(FieldError::required(path.child("values"), detail));
-        }
-        "Exists" | "DoesNotExist" if !values.is_empty() => {
-            let bad = BadValue::json(get(requirement, "values").unwrap_or(&Value::null()));
-            let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
-            errors.push(FieldError::invalid(path.child("values"), bad, detail));
-        }
-        "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-        other => {
-            errors.push(FieldError::invalid(path.child("operator"), BadValue::named(other), "not a valid selector operator"));
+            report.invalid(&list.up("spec").get("scopes").reported_at(list), "conflicting scopes");
         }
     }
 }

@@ -1,43 +1,21 @@
-//! Validates resource requests, limits and claims. Models the resource part of `pkg/apis/core/validation` and
-//! `pkg/apis/core/helper`.
+//! Rules for resource requests, limits and claims. Models the resource part of `pkg/apis/core/validation`.
+//!
+//! Most rules apply to an entry of a resource list, whose key is the resource's name.
 
-use super::fields::*;
-use super::text::dns1123_label;
+use super::formats::DNS_LABEL;
+use super::rules::{Report, Rule, Rule::*, Rules};
 use crate::errors::{BadValue, FieldError};
+use crate::field::Field;
 use crate::names;
 use crate::quantity::Quantity;
-use crate::value::Value;
-use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
 
-const HUGE_PAGES_PREFIX: &str = "hugepages-";
+const HUGE_PAGES: &str = "hugepages-";
 
-/// Resource names accepted by `IsStandardResourceName`, including those that only occur in quotas.
-const STANDARD_RESOURCES: &[&str] = &[
-    "cpu",
-    "memory",
-    "ephemeral-storage",
-    "requests.cpu",
-    "requests.memory",
-    "requests.ephemeral-storage",
-    "limits.cpu",
-    "limits.memory",
-    "limits.ephemeral-storage",
-    "pods",
-    "resourcequotas",
-    "services",
-    "replicationcontrollers",
-    "secrets",
-    "configmaps",
-    "persistentvolumeclaims",
-    "storage",
-    "requests.storage",
-    "services.nodeports",
-    "services.loadbalancers",
-];
+/// Resources that a container can ask for, apart from huge pages.
+const COMPUTE_RESOURCES: &[&str] = &["cpu", "memory", "ephemeral-storage"];
 
-/// Resources that are counted in whole numbers.
-const INTEGER_RESOURCES: &[&str] = &[
+/// Objects that a quota can count.
+const COUNTED_RESOURCES: &[&str] = &[
     "pods",
     "resourcequotas",
     "services",
@@ -49,267 +27,207 @@ const INTEGER_RESOURCES: &[&str] = &[
     "services.loadbalancers",
 ];
 
-/// The kind of object whose resources are validated.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum ResourceOwner {
-    Container,
-    Pod,
-    Quota,
-}
+/// The `resources` of a container or a Pod.
+pub(super) const REQUIREMENTS: Rules = &[
+    At("limits{}", LIMIT),
+    At("requests{}", &[NAME, All(AMOUNT), Check(within_limit), WHOLE_PAGES]),
+    If(|resources| has_only_huge_pages(&resources.select("limits|requests{}")), NEEDS_CPU_OR_MEMORY),
+    Filled("claims", &[Check(claims)]),
+];
 
-/// Parses a map from resource names to quantities. Models `core.ResourceList`.
-pub(super) fn resource_list<'a>(owner: &'a Value, key: &str) -> BTreeMap<&'a str, Quantity> {
-    entries(owner, key).filter_map(|(name, value)| Some((name, quantity(value)?))).collect()
-}
+/// The server treats the overhead as the limits of a container.
+pub(super) const OVERHEAD: Rules =
+    &[ReportedAt("overhead.limits", &[At("{}", LIMIT)]), If(|list| has_only_huge_pages(&list.select("{}")), NEEDS_CPU_OR_MEMORY)];
 
-/// Models `IsHugePageResourceName`.
-fn is_huge_page(name: &str) -> bool {
-    name.starts_with(HUGE_PAGES_PREFIX)
-}
+pub(super) const OF_POD: Rules = &[First(&[
+    If(|resources| resources.sibling("os.name").text() == "windows", &[Forbidden("may not be set for a windows pod")]),
+    All(&[
+        Set("claims", &[Forbidden("claims may not be set for Resources at pod-level")]),
+        All(REQUIREMENTS),
+        At("requests{}", &[Check(covers_containers)]),
+        At("limits{}", &[If(is_huge_page, &[Check(covers_containers)])]),
+        Check(bounds_container_limits),
+    ]),
+])];
 
-/// Models `IsQuotaHugePageResourceName`.
-fn is_quota_huge_page(name: &str) -> bool {
-    is_huge_page(name.strip_prefix("requests.").unwrap_or(name))
-}
+/// An entry of a quota's `hard`.
+pub(super) const QUOTA_LIMIT: Rules = &[Showing(key, QUOTA_NAME), All(AMOUNT)];
 
-/// Models `IsStandardQuotaResourceName`.
-pub(super) fn is_standard_quota_resource(name: &str) -> bool {
-    (STANDARD_RESOURCES.contains(&name) && name != "storage") || is_quota_huge_page(name)
-}
+const LIMIT: Rules = &[NAME, All(AMOUNT), WHOLE_PAGES];
+const NEEDS_CPU_OR_MEMORY: Rules = &[Forbidden("HugePages require cpu or memory")];
 
-/// Models `IsNativeResource`.
-fn is_native(name: &str) -> bool {
-    !name.contains('/') || name.contains("kubernetes.io/")
-}
+const NAME: Rule = Showing(key, &[If(is_of_pod, &[First(POD_NAME)]), If(|entry| !is_of_pod(entry), CONTAINER_NAME)]);
 
-/// Models `IsExtendedResourceName`.
-fn is_extended(name: &str) -> bool {
-    !is_native(name) && !name.starts_with("requests.") && names::is_label_key(&format!("requests.{name}")).is_empty()
-}
+const ANY_NAME: Rule = First(&[
+    Check(|entry, report| report.invalid_each(entry, names::is_label_key(entry.key()))),
+    If(
+        |entry| !is_qualified(entry) && !is_standard_in_quota(entry.key()) && entry.key() != "storage",
+        &[Invalid("must be a standard resource type or fully qualified")],
+    ),
+]);
 
-/// Models `IsOvercommitAllowed`.
-fn is_overcommit_allowed(name: &str) -> bool {
-    is_native(name) && !is_huge_page(name)
-}
+const CONTAINER_NAME: Rules = &[
+    ANY_NAME,
+    If(
+        |entry| !is_qualified(entry) && !COMPUTE_RESOURCES.contains(&entry.key()) && !is_huge_page(entry),
+        &[Invalid("must be a standard resource for containers")],
+    ),
+    If(|entry| !is_native(entry) && !is_extended(entry), &[Invalid("doesn't follow extended resource name standard")]),
+];
 
-/// Models `validateContainerResourceName`, `validatePodResourceName` and `ValidateResourceQuotaResourceName`.
-pub(super) fn resource_name(errors: &mut Errors, name: &str, owner: ResourceOwner, path: &Path) {
-    let before = errors.len();
-    // Models `validateResourceName`.
-    invalid_each(errors, path, BadValue::named(name), names::is_label_key(name));
-    let unqualified = !name.contains('/');
-    if errors.len() == before && unqualified && !(STANDARD_RESOURCES.contains(&name) || is_quota_huge_page(name)) {
-        errors.push(FieldError::invalid(path, BadValue::named(name), "must be a standard resource type or fully qualified"));
+const POD_NAME: Rules =
+    &[ANY_NAME, If(|entry| !is_cpu_or_memory(entry) && !is_huge_page(entry), &[Unsupported(&["cpu", HUGE_PAGES, "memory"])])];
+
+const QUOTA_NAME: Rules = &[
+    ANY_NAME,
+    If(|entry| !is_qualified(entry) && !is_standard_in_quota(entry.key()), &[Invalid("must be a standard resource for quota")]),
+];
+
+const AMOUNT: Rules = &[
+    If(|entry| entry.quantity().is_some_and(|amount| amount.sign() < 0), &[Invalid("must be greater than or equal to 0")]),
+    If(
+        |entry| (COUNTED_RESOURCES.contains(&entry.key()) || is_extended(entry)) && entry.quantity().is_some_and(|n| !is_whole(&n)),
+        &[Invalid("must be an integer")],
+    ),
+];
+
+const WHOLE_PAGES: Rule = Check(|entry, report| {
+    let Some((size, amount)) = entry.key().strip_prefix(HUGE_PAGES).and_then(|size| Some((size, entry.quantity()?))) else { return };
+    let size = Quantity::parse(size).ok().filter(|size| size.sign() > 0 && is_whole(size));
+    if size.is_none_or(|size| amount.value().checked_rem(size.value()).is_some_and(|rest| rest != 0)) {
+        report.invalid(entry, &format!("{amount} is not positive integer multiple of {}", entry.key()));
     }
-    let error = match owner {
-        ResourceOwner::Container if unqualified => {
-            let known = ["cpu", "memory", "ephemeral-storage"].contains(&name) || is_huge_page(name);
-            (!known).then_some("must be a standard resource for containers")
-        }
-        ResourceOwner::Container => (!is_native(name) && !is_extended(name)).then_some("doesn't follow extended resource name standard"),
-        ResourceOwner::Quota => (unqualified && !is_standard_quota_resource(name)).then_some("must be a standard resource for quota"),
-        ResourceOwner::Pod => {
-            if errors.len() == before {
-                let supported = ["cpu", "memory"].contains(&name) || is_huge_page(name);
-                if !supported {
-                    errors.push(FieldError::not_supported(path, BadValue::named(name), &["cpu", HUGE_PAGES_PREFIX, "memory"]));
-                }
-            }
-            None
-        }
+});
+
+/// Returns whether a quota can limit a resource without a domain in its name.
+pub(super) fn is_standard_in_quota(name: &str) -> bool {
+    let requested = name.strip_prefix("requests.").unwrap_or(name);
+    COMPUTE_RESOURCES.contains(&name.strip_prefix("limits.").unwrap_or(requested))
+        || COUNTED_RESOURCES.contains(&name)
+        || requested.starts_with(HUGE_PAGES)
+        || name == "requests.storage"
+}
+
+fn key(entry: &Field) -> BadValue {
+    BadValue::named(entry.key())
+}
+
+fn is_of_pod(entry: &Field) -> bool {
+    entry.up("resources").parent().key() == "spec"
+}
+
+fn is_qualified(entry: &Field) -> bool {
+    entry.key().contains('/')
+}
+
+fn is_native(entry: &Field) -> bool {
+    !is_qualified(entry) || entry.key().contains("kubernetes.io/")
+}
+
+/// The name of an extended resource must stay valid with the prefix that it has in a quota.
+fn is_extended(entry: &Field) -> bool {
+    !is_native(entry) && !entry.key().starts_with("requests.") && names::is_label_key(&format!("requests.{}", entry.key())).is_empty()
+}
+
+fn is_huge_page(entry: &Field) -> bool {
+    entry.key().starts_with(HUGE_PAGES)
+}
+
+fn is_cpu_or_memory(entry: &Field) -> bool {
+    matches!(entry.key(), "cpu" | "memory")
+}
+
+fn has_only_huge_pages(entries: &[Field]) -> bool {
+    entries.iter().any(is_huge_page) && !entries.iter().any(is_cpu_or_memory)
+}
+
+fn is_whole(amount: &Quantity) -> bool {
+    amount.milli_value() % 1000 == 0
+}
+
+/// Huge pages and extended resources cannot be overcommitted, so their requests must equal their limits.
+fn within_limit(request: &Field, report: &mut Report) {
+    let (name, limits) = (request.key(), request.parent().sibling("limits"));
+    let is_exact = !is_native(request) || is_huge_page(request);
+    let (relation, limit) = match (request.quantity(), limits.entry(name).quantity()) {
+        (_, None) if is_exact => return report.check(&limits, &[Missing("Limit must be set for non overcommitable resources")]),
+        (Some(amount), Some(limit)) if is_exact && amount != limit => ("equal to", limit),
+        (Some(amount), Some(limit)) if amount > limit => ("less than or equal to", limit),
+        _ => return,
     };
-    if let Some(detail) = error {
-        errors.push(FieldError::invalid(path, BadValue::named(name), detail));
-    }
+    report.invalid(&request.reported_at(request.parent()), &format!("must be {relation} {name} limit of {limit}"));
 }
 
-/// Models `ValidateResourceQuantityValue`.
-pub(super) fn resource_quantity(errors: &mut Errors, name: &str, quantity: &Quantity, path: &Path) {
-    if quantity.sign() < 0 {
-        errors.push(FieldError::invalid(path, &quantity.canonical(), "must be greater than or equal to 0"));
-    }
-    if (INTEGER_RESOURCES.contains(&name) || is_extended(name)) && quantity.milli_value() % 1000 != 0 {
-        errors.push(FieldError::invalid(path, BadValue::named(&quantity.canonical()), "must be an integer"));
-    }
-}
-
-/// Models `validateResourceQuantityHugePageValue`.
-fn huge_page_value(errors: &mut Errors, name: &str, quantity: &Quantity, path: &Path) {
-    let divisible = match Quantity::parse(&name[HUGE_PAGES_PREFIX.len()..]) {
-        Ok(size) if size.sign() > 0 && size.milli_value() % 1000 == 0 => quantity.value().checked_rem(size.value()).is_none_or(|r| r == 0),
-        _ => false,
-    };
-    if !divisible {
-        let canonical = quantity.canonical();
-        let detail = format!("{canonical} is not positive integer multiple of {name}");
-        errors.push(FieldError::invalid(path, &canonical, detail));
-    }
-}
-
-/// Models `validateResourceRequirements`.
-pub(super) fn resource_requirements(errors: &mut Errors, resources: &Value, owner: ResourceOwner, claims: &BTreeSet<&str>, path: &Path) {
-    let limits = resource_list(resources, "limits");
-    let requests = resource_list(resources, "requests");
-    let (limits_path, requests_path) = (path.child("limits"), path.child("requests"));
-    for (name, quantity) in &limits {
-        named_quantity(errors, name, quantity, owner, &limits_path.key(name));
-        if is_huge_page(name) {
-            huge_page_value(errors, name, quantity, &limits_path.key(name));
-        }
-    }
-    for (name, quantity) in &requests {
-        named_quantity(errors, name, quantity, owner, &requests_path.key(name));
-        match limits.get(name) {
-            Some(limit) => request_within_limit(errors, name, quantity, limit, &requests_path),
-            None if !is_overcommit_allowed(name) => {
-                errors.push(FieldError::required(&limits_path, "Limit must be set for non overcommitable resources"));
-            }
-            None => {}
-        }
-        if is_huge_page(name) {
-            huge_page_value(errors, name, quantity, &requests_path.key(name));
-        }
-    }
-    let mut all = limits.keys().chain(requests.keys());
-    if !all.clone().any(|name| ["cpu", "memory"].contains(name)) && all.any(|name| is_huge_page(name)) {
-        errors.push(FieldError::forbidden(path, "HugePages require cpu or memory"));
-    }
-    resource_claim_names(errors, items(resources, "claims"), claims, &path.child("claims"));
-}
-
-fn named_quantity(errors: &mut Errors, name: &str, quantity: &Quantity, owner: ResourceOwner, path: &Path) {
-    resource_name(errors, name, owner, path);
-    resource_quantity(errors, name, quantity, path);
-}
-
-fn request_within_limit(errors: &mut Errors, name: &str, request: &Quantity, limit: &Quantity, path: &Path) {
-    let relation = match request.cmp(limit) {
-        Ordering::Equal => return,
-        _ if !is_overcommit_allowed(name) => "equal to",
-        Ordering::Greater => "less than or equal to",
-        Ordering::Less => return,
-    };
-    let detail = format!("must be {relation} {name} limit of {limit}");
-    errors.push(FieldError::invalid(path, &request.canonical(), detail));
-}
-
-/// Models `validateResourceClaimNames`.
-fn resource_claim_names(errors: &mut Errors, references: &[Value], claims: &BTreeSet<&str>, path: &Path) {
-    let mut seen: BTreeSet<String> = BTreeSet::new();
-    for (i, reference) in references.iter().enumerate() {
-        let path = path.index(i);
-        let (name, request) = (text(reference, "name"), text(reference, "request"));
-        if !required(errors, &path, name) {
+/// Checks references to the Pod's claims. Each uses a whole claim, `gpu`, or one of its requests, `gpu/large`.
+fn claims(list: &Field, report: &mut Report) {
+    let mut known = list.up("spec").get("resourceClaims").column("name");
+    known.retain(|name| !name.is_empty());
+    known.sort_unstable();
+    known.dedup();
+    let mut used = std::collections::BTreeSet::<String>::new();
+    for reference in list.select("[]") {
+        let (name, request) = (reference.get("name").text(), reference.get("request").text());
+        if !report.passes(&reference.get("name").reported_at(&reference), &Required("", &[])) {
             continue;
         }
-        if seen.contains(name) {
-            errors.push(FieldError::duplicate(&path, name));
-        } else {
-            let mut key = name.to_string();
-            if !request.is_empty() {
-                dns1123_label(errors, &path.child("request"), request);
-                key = format!("{name}/{request}");
-            }
-            if seen.contains(&key) {
-                errors.push(FieldError::duplicate(&path, &key));
-            } else if request.is_empty() {
-                // Upstream reports one error for each earlier reference to a single request of this claim.
-                let overlaps = seen.iter().filter(|key| key.split_once('/').is_some_and(|(claim, _)| claim == name)).count();
-                errors.extend((0..overlaps).map(|_| FieldError::duplicate(&path, name)));
-            }
-            seen.insert(key);
+        let is_whole = request.is_empty() || used.contains(name);
+        let usage = if is_whole { name.to_string() } else { format!("{name}/{request}") };
+        if !is_whole {
+            report.check(&reference.get("request"), &[DNS_LABEL]);
         }
-        if !claims.contains(name) {
-            let known: Vec<&str> = claims.iter().copied().collect();
+        // The first use of a whole claim collides with each earlier use of one of its requests.
+        let parts = || used.iter().filter(|earlier| is_whole && earlier.split_once('/').is_some_and(|(claim, _)| claim == name)).count();
+        for _ in 0..if used.contains(&usage) { 1 } else { parts() } {
+            report.duplicate_text(&reference, &usage);
+        }
+        used.insert(usage);
+        if known.binary_search(&name).is_err() {
             let which = if known.is_empty() { " which is empty".to_string() } else { format!(": {}", known.join(", ")) };
-            let mut error = FieldError::not_found(&path, name);
+            let mut error = FieldError::not_found(&reference, name);
             error.detail = format!("must be one of the names in pod.spec.resourceClaims{which}");
-            errors.push(error);
+            report.push(error);
         }
     }
 }
 
-/// Validates the resources of a whole Pod. Models `validatePodResources`.
-pub(super) fn pod_resources(errors: &mut Errors, spec: &Value, claims: &BTreeSet<&str>, spec_path: &Path) {
-    let Some(resources) = get(spec, "resources") else { return };
-    let path = spec_path.child("resources");
-    if get(spec, "os").is_some_and(|os| text(os, "name") == "windows") {
-        errors.push(FieldError::forbidden(&path, "may not be set for a windows pod"));
-        return;
-    }
-    if get(resources, "claims").is_some() {
-        errors.push(FieldError::forbidden(path.child("claims"), "claims may not be set for Resources at pod-level"));
-    }
-    resource_requirements(errors, resources, ResourceOwner::Pod, claims, &path);
-    pod_resource_consistency(errors, spec, resources, &path);
-}
-
-/// Models `validatePodResourceConsistency`.
-fn pod_resource_consistency(errors: &mut Errors, spec: &Value, resources: &Value, path: &Path) {
-    let (requests, limits) = (resource_list(resources, "requests"), resource_list(resources, "limits"));
-    for (name, sum) in aggregate_container_resources(spec, "requests") {
-        if let Some(own) = requests.get(name).filter(|own| sum > **own) {
-            let detail = format!("must be greater than or equal to aggregate container requests of {sum}");
-            errors.push(FieldError::invalid(path.child("requests").key(name), &own.canonical(), detail));
-        }
-    }
-    for (name, sum) in aggregate_container_resources(spec, "limits").into_iter().filter(|(name, _)| is_huge_page(name)) {
-        if let Some(own) = limits.get(name).filter(|own| sum > **own) {
-            let detail = format!("must be greater than or equal to aggregate container limits of {sum}");
-            errors.push(FieldError::invalid(path.child("limits").key(name), &own.canonical(), detail));
-        }
-    }
-    for (i, container) in items(spec, "containers").iter().enumerate() {
-        let Some(own) = get(container, "resources") else { continue };
-        for (name, limit) in resource_list(own, "limits") {
-            if let Some(pod) = limits.get(name).filter(|pod| limit > **pod) {
-                let path = path.child("containers").index(i).key(name).child("limits");
-                let detail = format!("must be less than or equal to pod limits of {pod}");
-                errors.push(FieldError::invalid(path, &limit.canonical(), detail));
-            }
-        }
-    }
-}
-
-/// Computes the resources that a Pod's containers need at the same time. Models `AggregateContainerRequests` and
-/// `AggregateContainerLimits`.
+/// Checks that an entry of the Pod's resources is enough for the containers at every stage of the Pod's life.
 ///
-/// Init containers run before the others, so the result is the larger of two values: the largest init container, and
-/// the sum of all other containers. Sidecars are added to both. With
-/// init containers of 500m and 2 CPUs, and containers of 1 CPU and 500m, it is 2 CPUs.
-pub(super) fn aggregate_container_resources<'a>(spec: &'a Value, key: &str) -> BTreeMap<&'a str, Quantity> {
-    let own = |container: &'a Value| get(container, "resources").map(|resources| resource_list(resources, key)).unwrap_or_default();
-    let mut sum = BTreeMap::new();
-    for container in items(spec, "containers") {
-        add(&mut sum, &own(container));
-    }
-    let (mut sidecars, mut init_max) = (BTreeMap::new(), BTreeMap::new());
-    for container in items(spec, "initContainers") {
-        let mut needed = own(container);
-        if text(container, "restartPolicy") == "Always" {
-            add(&mut sum, &needed);
-            add(&mut sidecars, &needed);
-            needed = sidecars.clone();
+/// Sidecars keep running once they have started. With init containers of 500m and 2 CPUs, and containers of 1 CPU and
+/// 500m, the stages need 500m, 2 and 1500m.
+fn covers_containers(entry: &Field, report: &mut Report) {
+    let (spec, list) = (entry.up("spec"), entry.parent().key());
+    let amount = |container: &Field| container.get("resources").get(list).entry(entry.key()).quantity();
+    let is_sidecar = |container: &Field| container.get("restartPolicy").text() == "Always";
+    let init_containers = spec.select("initContainers[]");
+    let lasting = spec.select("containers[]").into_iter().chain(init_containers.iter().filter(|init| is_sidecar(init)).cloned());
+    let mut peak = lasting.map(|container| amount(&container)).fold(None, plus);
+    let mut sidecars = None;
+    for container in &init_containers {
+        let stage = if is_sidecar(container) {
+            sidecars = plus(sidecars, amount(container));
+            sidecars.clone()
         } else {
-            add(&mut needed, &sidecars);
-        }
-        take_max(&mut init_max, &needed);
+            plus(amount(container), sidecars.clone())
+        };
+        peak = stage.max(peak);
     }
-    take_max(&mut sum, &init_max);
+    if let Some(peak) = peak.filter(|peak| entry.quantity().is_some_and(|own| *peak > own)) {
+        report.invalid(entry, &format!("must be greater than or equal to aggregate container {list} of {peak}"));
+    }
+}
+
+/// The sum has the notation of its first term.
+fn plus(mut sum: Option<Quantity>, term: Option<Quantity>) -> Option<Quantity> {
+    let (Some(total), Some(addend)) = (&mut sum, &term) else { return sum.or(term) };
+    total.add(addend);
     sum
 }
 
-fn add<'a>(sum: &mut BTreeMap<&'a str, Quantity>, terms: &BTreeMap<&'a str, Quantity>) {
-    for (name, term) in terms {
-        sum.entry(name).and_modify(|total| total.add(term)).or_insert_with(|| term.clone());
-    }
-}
-
-fn take_max<'a>(max: &mut BTreeMap<&'a str, Quantity>, others: &BTreeMap<&'a str, Quantity>) {
-    for (name, other) in others {
-        let own = max.entry(name).or_insert_with(|| other.clone());
-        if other > own {
-            *own = other.clone();
+fn bounds_container_limits(resources: &Field, report: &mut Report) {
+    for limit in resources.parent().select("containers[].resources.limits{}") {
+        if let Some(bound) = resources.get("limits").entry(limit.key()).quantity().filter(|bound| limit.quantity().as_ref() > Some(bound)) {
+            let path = resources.get("containers").item(limit.up("containers[]").index()).entry(limit.key()).get("limits");
+            report.invalid(&limit.reported_at(&path), &format!("must be less than or equal to pod limits of {bound}"));
         }
     }
 }

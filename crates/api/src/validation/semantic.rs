@@ -2,7 +2,7 @@
 //! schema: nil equals empty, a zero field equals a missing one, and quantities compare by value. But a pointer to zero
 //! does not equal nil.
 
-use super::fields::quantity;
+use crate::field::quantity;
 use crate::quantity::{Format, Quantity};
 use crate::schema::{Scalar, Struct, Type};
 use crate::value::{Data, Value};

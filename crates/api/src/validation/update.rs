@@ -1,9 +1,10 @@
 //! Validates updates, and keeps the fields that clients cannot change. Models `rest.BeforeUpdate` and the update
 //! strategies of `pkg/registry/apps/deployment` and `replicaset`.
 
-use super::fields::{Errors, Path, get};
-use super::meta::{self, NameRules};
-use super::{collect, semantic};
+use super::deployment::{DEPLOYMENT, REPLICA_SET, SAME_SELECTOR};
+use super::meta::UPDATED_OBJECT;
+use super::rules::validate;
+use super::semantic;
 use crate::errors::FieldError;
 use crate::schema::{self, Type};
 use crate::value::Value;
@@ -12,26 +13,12 @@ use crate::value::Value;
 ///
 /// `new` must have been processed by `prepare`. Like the server, may report an error in the metadata up to three times.
 pub fn deployment(new: &Value, old: &Value) -> Vec<FieldError> {
-    collect(|errors| {
-        common_fields(errors, new, old);
-        super::deployment::deployment(errors, new, Some(old));
-    })
+    validate(new, Some(old), schema::root("apps/v1", "Deployment"), &[UPDATED_OBJECT, DEPLOYMENT, SAME_SELECTOR])
 }
 
 /// Validates an update of a ReplicaSet. Models `ValidateReplicaSetUpdate`.
 pub fn replica_set(new: &Value, old: &Value) -> Vec<FieldError> {
-    collect(|errors| {
-        common_fields(errors, new, old);
-        super::deployment::replica_set(errors, new, Some(old));
-    })
-}
-
-/// Models `validateCommonFields` of the registry.
-fn common_fields(errors: &mut Errors, new: &Value, old: &Value) {
-    let (empty, path) = (Value::map([]), Path::new("metadata"));
-    let meta = get(new, "metadata").unwrap_or(&empty);
-    meta::object_meta_accessor(errors, meta, NameRules::PathSegment, &path);
-    meta::object_meta_accessor_update(errors, meta, get(old, "metadata").unwrap_or(&empty), &path);
+    validate(new, Some(old), schema::root("apps/v1", "ReplicaSet"), &[UPDATED_OBJECT, REPLICA_SET, SAME_SELECTOR])
 }
 
 /// Copies the fields that clients cannot change from the old object: status, UID and times. Also sets the generation.
@@ -61,6 +48,10 @@ pub fn prepare(new: &mut Value, old: &Value) {
             meta.set(key, value.clone());
         }
     }
+}
+
+fn get<'a>(value: &'a Value, key: &str) -> Option<&'a Value> {
+    value.get(key).filter(|member| !member.is_null())
 }
 
 /// Returns the generation after an update. It increases with changes to a Deployment's spec or annotations, and to a

@@ -1,227 +1,221 @@
-//! Validates volumes. Models `ValidateVolumes` and `validateVolumeSource` of `pkg/apis/core/validation`.
+//! Rules for volumes. Models `ValidateVolumes` of `pkg/apis/core/validation`. Leaves out cluster trust bundles and Pod
+//! certificates, which the server drops because their feature gates are off.
 
-use super::claim_template::ephemeral;
-use super::container::{PULL_POLICIES, required_enum};
-use super::fields::*;
-use super::projected::{downward_api, projected};
-use super::text::{dns1123_label, local_descending_path, local_non_reserved_path, path_no_backsteps};
-use super::volume_drivers as drivers;
-use crate::errors::FieldError;
+use super::env::{DIVISOR, FIELD_REF, RESOURCE};
+use super::formats::*;
+use super::meta::{ANNOTATIONS, LABEL_SELECTOR, LABELS};
+use super::rules::{Report, Rule, Rule::*, Rules, Union};
+use super::volume_drivers::*;
+use crate::errors::BadValue;
+use crate::field::Field;
 use crate::go_text::quote;
 use crate::names;
 use crate::value::Value;
-use std::collections::{BTreeMap, BTreeSet};
 
-type Check = fn(&mut Errors, &Value, &Path);
-
-/// The volume types between `emptyDir` and `image`, in upstream's order. Each row has the field name, the name in the
-/// error if there is more than one type, the name in the type's own errors, and the validation. Upstream's names
-/// sometimes differ from the field name.
-const SOURCES: &[(&str, &str, &str, Check)] = &[
-    ("hostPath", "hostPath", "hostPath", host_path),
-    ("gitRepo", "gitRepo", "gitRepo", git_repo),
-    ("gcePersistentDisk", "gcePersistentDisk", "persistentDisk", drivers::gce_persistent_disk),
-    ("awsElasticBlockStore", "awsElasticBlockStore", "awsElasticBlockStore", drivers::aws_elastic_block_store),
-    ("secret", "secret", "secret", secret),
-    ("nfs", "nfs", "nfs", nfs),
-    ("iscsi", "iscsi", "iscsi", drivers::iscsi),
-    ("glusterfs", "glusterfs", "glusterfs", |errors, source, path| drivers::all_required(errors, source, &["endpoints", "path"], path)),
-    ("flocker", "flocker", "flocker", drivers::flocker),
-    ("persistentVolumeClaim", "persistentVolumeClaim", "persistentVolumeClaim", |errors, source, path| {
-        drivers::all_required(errors, source, &["claimName"], path)
-    }),
-    ("rbd", "rbd", "rbd", drivers::rbd),
-    ("cinder", "cinder", "cinder", drivers::cinder),
-    ("cephfs", "cephFS", "cephfs", drivers::cephfs),
-    ("quobyte", "quobyte", "quobyte", drivers::quobyte),
-    ("downwardAPI", "downwarAPI", "downwardAPI", downward_api),
-    ("fc", "fc", "fc", drivers::fc),
-    ("flexVolume", "flexVolume", "flexVolume", drivers::flex_volume),
-    ("configMap", "configMap", "configMap", config_map),
-    ("azureFile", "azureFile", "azureFile", |errors, source, path| {
-        drivers::all_required(errors, source, &["secretName", "shareName"], path)
-    }),
-    ("vsphereVolume", "vsphereVolume", "vsphereVolume", |errors, source, path| {
-        drivers::all_required(errors, source, &["volumePath"], path)
-    }),
-    ("photonPersistentDisk", "photonPersistentDisk", "photonPersistentDisk", |errors, source, path| {
-        drivers::all_required(errors, source, &["pdID"], path)
-    }),
-    ("portworxVolume", "portworxVolume", "portworxVolume", |errors, source, path| {
-        drivers::all_required(errors, source, &["volumeID"], path)
-    }),
-    ("azureDisk", "azureDisk", "azureDisk", drivers::azure_disk),
-    ("storageos", "storageos", "storageos", drivers::storage_os),
-    ("projected", "projected", "projected", projected),
-    ("scaleIO", "scaleIO", "scaleIO", |errors, source, path| {
-        drivers::all_required(errors, source, &["gateway", "system", "volumeName"], path)
-    }),
-    ("csi", "csi", "csi", drivers::csi),
-    ("ephemeral", "ephemeral", "ephemeral", ephemeral),
+pub(super) const VOLUME: Rules = &[
+    Check(register),
+    Filled(
+        "persistentVolumeClaim.claimName",
+        &[If(is_generated_claim, &[Invalid("must not reference a PVC that gets created for an ephemeral volume")])],
+    ),
 ];
 
-/// Error message for invalid file permissions.
-pub(super) const FILE_MODE: &str = "must be a number between 0 and 0777 (octal), both inclusive";
+const SOURCES: Union = Union {
+    members: &[
+        ("emptyDir", &[Set("sizeLimit", &[If(|size| sign(size) < 0, &[Forbidden("SizeLimit field must be a valid resource quantity")])])]),
+        ("hostPath", &[First(&[Required("path", &[]), All(HOST_PATH)])]),
+        ("gitRepo", &[Required("repository", &[]), At("directory", &[RELATIVE_PATH])]),
+        ("gcePersistentDisk", &[ReportedAt("volumes[].persistentDisk", &[Required("pdName", &[]), PARTITION])]),
+        ("awsElasticBlockStore", &[Required("volumeID", &[]), PARTITION]),
+        ("secret", &[Required("secretName", &[]), DEFAULT_MODE, At("items[]", KEY_TO_PATH)]),
+        ("nfs", NFS),
+        ("iscsi", ISCSI),
+        ("glusterfs", &[Required("endpoints|path", &[])]),
+        ("flocker", FLOCKER),
+        ("persistentVolumeClaim", &[Required("claimName", &[])]),
+        ("rbd", &[Required("monitors|image", &[])]),
+        ("cinder", &[Required("volumeID", &[]), Required("secretRef.name", &[])]),
+        ("cephfs", &[Required("monitors", &[])]),
+        ("quobyte", QUOBYTE),
+        ("downwardAPI", &[DEFAULT_MODE, At("items[]", &[DOWNWARD_FILE])]),
+        ("fc", FIBRE_CHANNEL),
+        ("flexVolume", FLEX_VOLUME),
+        ("configMap", &[Required("name", &[]), DEFAULT_MODE, At("items[]", KEY_TO_PATH)]),
+        ("azureFile", &[Required("secretName|shareName", &[])]),
+        ("vsphereVolume", &[Required("volumePath", &[])]),
+        ("photonPersistentDisk", &[Required("pdID", &[])]),
+        ("portworxVolume", &[Required("volumeID", &[])]),
+        ("azureDisk", AZURE_DISK),
+        ("storageos", &[Required("volumeName", &[DNS_LABEL]), Filled("volumeNamespace", &[DNS_LABEL]), Required("secretRef.name", &[])]),
+        ("projected", &[DEFAULT_MODE, At("sources[]", PROJECTION)]),
+        ("scaleIO", &[Required("gateway|system|volumeName", &[])]),
+        ("csi", CSI),
+        ("ephemeral", &[Required("volumeClaimTemplate", &[At("metadata", CLAIM_METADATA), At("spec", CLAIM_SPEC)]), Check(claim_name)]),
+        ("image", &[If(|image| image.pod().is_root(), &[Required("reference", &[])]), Required("pullPolicy", &[PULL_POLICY])]),
+    ],
+    none: "must specify a volume type",
+    surplus: &[Check(surplus_source)],
+};
 
-/// Validates volumes and returns the valid ones by name. Models `ValidateVolumes`.
-pub(super) fn volumes<'a>(errors: &mut Errors, volumes: &'a [Value], pod: PodIdentity<'_>, path: &Path) -> BTreeMap<&'a str, &'a Value> {
-    let mut created_claims = BTreeSet::new();
-    if !pod.name.is_empty() {
-        let ephemeral = volumes.iter().filter(|volume| get(volume, "ephemeral").is_some());
-        created_claims.extend(ephemeral.map(|volume| format!("{}-{}", pod.name, text(volume, "name"))));
+const HOST_PATH: Rules = &[
+    At("path", &[NO_BACKSTEPS]),
+    At("type", &[OneOf(&["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"])]),
+];
+
+const FILE_MODE: Rules =
+    &[If(|mode| !(0..=0o777).contains(&mode.int()), &[Invalid("must be a number between 0 and 0777 (octal), both inclusive")])];
+const DEFAULT_MODE: Rule = Set("defaultMode", FILE_MODE);
+
+/// The kubelet reserves names that start with two dots.
+const FILE_PATH: Rules =
+    &[RELATIVE_PATH, If(|path| path.text().starts_with("..") && !path.text().starts_with("../"), &[Invalid("must not start with '..'")])];
+
+const KEY_TO_PATH: Rules = &[Required("key", &[]), Required("path", FILE_PATH), Set("mode", FILE_MODE)];
+
+const DOWNWARD_FILE: Rule = ReportedAt(
+    "downwardAPI",
+    &[
+        Required("path", FILE_PATH),
+        Set("fieldRef", FIELD_REF),
+        First(&[
+            If(|file| file.count(DOWNWARD_SOURCES) == 0, &[Missing("one of fieldRef and resourceFieldRef is required")]),
+            If(
+                |file| file.count(DOWNWARD_SOURCES) > 1,
+                &[InvalidAs("resource", "fieldRef and resourceFieldRef can not be specified simultaneously")],
+            ),
+            Set("resourceFieldRef", &[First(&[Required("containerName", &[]), RESOURCE]), DIVISOR]),
+        ]),
+        Set("mode", FILE_MODE),
+    ],
+);
+
+const DOWNWARD_SOURCES: &str = "fieldRef|resourceFieldRef";
+
+const PROJECTION: Rules = &[
+    Set("secret|configMap", &[Required("name", &[]), At("items[]", PROJECTED_KEY)]),
+    At("downwardAPI.items[]", &[DOWNWARD_FILE, Filled("path", UNIQUE_FILE)]),
+    Set("serviceAccountToken", TOKEN),
+    If(
+        |source| source.count("secret|configMap|downwardAPI|serviceAccountToken") > 1,
+        &[Forbidden("may not specify more than 1 volume type per source")],
+    ),
+];
+
+const PROJECTED_KEY: Rules =
+    &[All(KEY_TO_PATH), Filled("path", &[Showing(|path| path.up("secret|configMap").get("name").rejected(), UNIQUE_FILE)])];
+
+const UNIQUE_FILE: Rules = &[Repeated("projected", &[ReportedAt("projected", &[Invalid("conflicting duplicate paths")])])];
+
+const TOKEN: Rules = &[
+    At("expirationSeconds", &[If(|seconds| seconds.int() < 600, &[Invalid("may not specify a duration less than 10 minutes")])]),
+    At("expirationSeconds", &[If(|seconds| seconds.int() > 1 << 32, &[Invalid("may not specify a duration larger than 2^32 seconds")])]),
+    ReportedAt("projected", &[Required("path", FILE_PATH)]),
+];
+
+const NOT_IN_TEMPLATE: Rules = &[Forbidden("cannot be set")];
+
+const CLAIM_METADATA: Rules = &[
+    ANNOTATIONS,
+    LABELS,
+    Filled("name|generateName|namespace|selfLink", NOT_IN_TEMPLATE),
+    Filled("uid", &[ReportedAt("metadata.uID", NOT_IN_TEMPLATE)]),
+    Filled("resourceVersion|generation", NOT_IN_TEMPLATE),
+    Set("creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds|ownerReferences|finalizers|managedFields", NOT_IN_TEMPLATE),
+];
+
+const CLAIM_SPEC: Rules = &[
+    Empty("accessModes", &[Missing("at least 1 access mode is required")]),
+    Set("selector", LABEL_SELECTOR),
+    At("accessModes[]", &[ReportedAt("accessModes", &[OneOf(ACCESS_MODES)])]),
+    At("accessModes", &[If(mixes_access_modes, &[Forbidden("may not use ReadWriteOncePod with other access modes")])]),
+    At("resources", &[Check(storage_request)]),
+    Filled("storageClassName", &[SUBDOMAIN]),
+    Set("volumeMode", &[OneOf(&["Block", "Filesystem"])]),
+    Set("dataSource|dataSourceRef", DATA_SOURCE),
+    // The server passes a path as the rejected value, which is an empty object in JSON.
+    If(|spec| spec.count("dataSource|dataSourceRef") == 2, &[Showing(|_| BadValue::json(&Value::map([])), &[First(SAME_DATA_SOURCE)])]),
+    Filled("volumeAttributesClassName", &[SUBDOMAIN]),
+];
+
+const ACCESS_MODES: &[&str] = &["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
+
+const DATA_SOURCE: Rules = &[
+    Required("name|kind", &[]),
+    If(
+        |source| source.get("apiGroup").text().is_empty() && source.get("kind").text() != "PersistentVolumeClaim",
+        &[Showing(
+            |source| source.get("kind").rejected(),
+            &[Invalid("must be 'PersistentVolumeClaim' when referencing the default apiGroup")],
+        )],
+    ),
+    Filled("apiGroup", &[SUBDOMAIN]),
+    Filled("namespace", &[DNS_LABEL]),
+];
+
+const SAME_DATA_SOURCE: Rules = &[
+    If(
+        |spec| !spec.get("dataSourceRef.namespace").text().is_empty(),
+        &[Invalid("may not be specified when dataSourceRef.namespace is specified")],
+    ),
+    If(data_sources_differ, &[Invalid("must match dataSourceRef")]),
+];
+
+/// Checks the source and the name of a volume. Containers can only use it if there is no error.
+fn register(volume: &Field, report: &mut Report) {
+    let name = volume.get("name");
+    let is_valid = report.passes(volume, &All(&[OneMemberOf(&SOURCES), Required("name", &[DNS_LABEL])]));
+    if report.volumes.contains_key(name.text()) {
+        report.check(&name, &[Duplicate]);
+    } else if is_valid {
+        report.volumes.insert(name.text().to_string(), volume.count("persistentVolumeClaim|ephemeral") > 0);
     }
-    let mut sources = BTreeMap::new();
-    for (i, volume) in volumes.iter().enumerate() {
-        let path = path.index(i);
-        let (name, name_path) = (text(volume, "name"), path.child("name"));
-        let before = errors.len();
-        volume_source(errors, volume, pod, &path);
-        if required(errors, &name_path, name) {
-            dns1123_label(errors, &name_path, name);
-        }
-        if sources.contains_key(name) {
-            errors.push(FieldError::duplicate(&name_path, name));
-        }
-        if errors.len() == before {
-            sources.insert(name, volume);
-        }
-        let claim = get(volume, "persistentVolumeClaim").map(|claim| text(claim, "claimName"));
-        if let Some(claim) = claim.filter(|claim| created_claims.contains(*claim)) {
-            let detail = "must not reference a PVC that gets created for an ephemeral volume";
-            errors.push(FieldError::invalid(path.child("persistentVolumeClaim.claimName"), claim, detail));
-        }
-    }
-    sources
 }
 
-/// The object that the volumes belong to.
-#[derive(Clone, Copy)]
-pub(super) struct PodIdentity<'a> {
-    /// Empty for a template.
-    pub(super) name: &'a str,
-    pub(super) is_pod: bool,
+fn surplus_source(source: &Field, report: &mut Report) {
+    let misspelled = match source.key() {
+        "cephfs" => "cephFS",
+        "downwardAPI" => "downwarAPI",
+        key => key,
+    };
+    report.check(&source.sibling(misspelled), &[Forbidden("may not specify more than 1 volume type")]);
+    report.check(source, &[If(|source| source.key() == "iscsi", &[ISCSI_VOLUME_NAME])]);
 }
 
-/// Models `validateVolumeSource`.
-fn volume_source(errors: &mut Errors, volume: &Value, pod: PodIdentity<'_>, path: &Path) {
-    let mut count = 0;
-    if let Some(source) = get(volume, "emptyDir") {
-        count += 1;
-        if get(source, "sizeLimit").and_then(quantity).is_some_and(|limit| limit.sign() < 0) {
-            let detail = "SizeLimit field must be a valid resource quantity";
-            errors.push(FieldError::forbidden(path.child("emptyDir.sizeLimit"), detail));
-        }
-    }
-    for (key, duplicate_name, error_name, check) in SOURCES {
-        let Some(source) = get(volume, key) else { continue };
-        count += 1;
-        if count > 1 {
-            errors.push(FieldError::forbidden(path.child(duplicate_name), "may not specify more than 1 volume type"));
-        } else {
-            check(errors, source, &path.child(error_name));
-        }
-        match *key {
-            "iscsi" => iscsi_name(errors, volume, source, path),
-            "ephemeral" if count == 1 => claim_name(errors, volume, pod.name, path),
-            _ => {}
-        }
-    }
-    if let Some(source) = get(volume, "image") {
-        count += 1;
-        if count > 1 {
-            errors.push(FieldError::forbidden(path.child("image"), "may not specify more than 1 volume type"));
-        } else {
-            image(errors, source, pod.is_pod, &path.child("image"));
-        }
-    }
-    if count == 0 {
-        errors.push(FieldError::required(path, "must specify a volume type"));
+/// Returns the start of the names of the claims that ephemeral volumes create: in the Pod `web-0`, the volume `data`
+/// creates `web-0-data`. `None` in a template.
+fn claim_prefix(field: &Field) -> Option<String> {
+    let pod = field.pod().get("metadata.name").text();
+    (field.pod().is_root() && !pod.is_empty()).then(|| format!("{pod}-"))
+}
+
+fn is_generated_claim(claim: &Field) -> bool {
+    let Some(wanted) = claim_prefix(claim).and_then(|prefix| claim.text().strip_prefix(&prefix)) else { return false };
+    let volumes = claim.up("volumes");
+    volumes.column("name").iter().enumerate().any(|(index, name)| *name == wanted && volumes.item(index).has("ephemeral"))
+}
+
+fn claim_name(source: &Field, report: &mut Report) {
+    let name = source.sibling("name");
+    let Some(claim) = claim_prefix(source).filter(|_| !name.text().is_empty()).map(|prefix| prefix + name.text()) else { return };
+    for problem in names::is_dns1123_subdomain(&claim) {
+        report.invalid(&name, &format!("PVC name {}: {problem}", quote(&claim)));
     }
 }
 
-fn iscsi_name(errors: &mut Errors, volume: &Value, source: &Value, path: &Path) {
-    let name = text(volume, "name");
-    if get(source, "initiatorName").is_some() && name.len() + 1 + text(source, "targetPortal").len() > 64 {
-        let detail = "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.";
-        errors.push(FieldError::invalid(path.child("name"), name, detail));
-    }
+fn mixes_access_modes(modes: &Field) -> bool {
+    let modes = modes.texts();
+    modes.contains(&"ReadWriteOncePod") && ACCESS_MODES.iter().filter(|mode| modes.contains(mode)).count() > 1
 }
 
-/// Validates the name of the claim that an ephemeral volume creates: `web-0` and `data` give `web-0-data`.
-fn claim_name(errors: &mut Errors, volume: &Value, pod_name: &str, path: &Path) {
-    let name = text(volume, "name");
-    if pod_name.is_empty() || name.is_empty() {
-        return;
-    }
-    let claim = format!("{pod_name}-{name}");
-    for message in names::is_dns1123_subdomain(&claim) {
-        errors.push(FieldError::invalid(path.child("name"), name, format!("PVC name {}: {message}", quote(&claim))));
-    }
+fn storage_request(resources: &Field, report: &mut Report) {
+    let size = resources.get("requests").entry("storage").reported_at(&resources.entry("storage"));
+    report.check(&size, &[Required("", &[If(|size| sign(size) <= 0, &[Invalid("must be greater than zero")])])]);
 }
 
-/// Models `validateImageVolumeSource`.
-fn image(errors: &mut Errors, source: &Value, is_pod: bool, path: &Path) {
-    if is_pod {
-        required(errors, &path.child("reference"), text(source, "reference"));
-    }
-    required_enum(errors, source, "pullPolicy", PULL_POLICIES, path);
+fn sign(amount: &Field) -> i32 {
+    amount.quantity().map_or(0, |amount| amount.sign())
 }
 
-/// Models `validateHostPathVolumeSource`.
-fn host_path(errors: &mut Errors, source: &Value, path: &Path) {
-    if !required(errors, &path.child("path"), text(source, "path")) {
-        return;
-    }
-    path_no_backsteps(errors, &path.child("path"), text(source, "path"));
-    if let Some(kind) = opt_text(source, "type") {
-        let kinds = ["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"];
-        one_of(errors, &path.child("type"), kind, &kinds);
-    }
-}
-
-/// Models `validateGitRepoVolumeSource`.
-fn git_repo(errors: &mut Errors, source: &Value, path: &Path) {
-    required(errors, &path.child("repository"), text(source, "repository"));
-    local_descending_path(errors, &path.child("directory"), text(source, "directory"));
-}
-
-/// Models `validateNFSVolumeSource`.
-fn nfs(errors: &mut Errors, source: &Value, path: &Path) {
-    drivers::all_required(errors, source, &["server", "path"], path);
-    if !text(source, "path").starts_with('/') {
-        errors.push(FieldError::invalid(path.child("path"), text(source, "path"), "must be an absolute path"));
-    }
-}
-
-/// Models `validateSecretVolumeSource`.
-fn secret(errors: &mut Errors, source: &Value, path: &Path) {
-    required(errors, &path.child("secretName"), text(source, "secretName"));
-    keys_to_paths(errors, source, path);
-}
-
-/// Models `validateConfigMapVolumeSource`.
-fn config_map(errors: &mut Errors, source: &Value, path: &Path) {
-    required(errors, &path.child("name"), text(source, "name"));
-    keys_to_paths(errors, source, path);
-}
-
-fn keys_to_paths(errors: &mut Errors, source: &Value, path: &Path) {
-    file_mode(errors, source, "defaultMode", path);
-    for (i, item) in items(source, "items").iter().enumerate() {
-        key_to_path(errors, item, &path.child("items").index(i));
-    }
-}
-
-/// Models `validateKeyToPath`.
-pub(super) fn key_to_path(errors: &mut Errors, item: &Value, path: &Path) {
-    drivers::all_required(errors, item, &["key", "path"], path);
-    local_non_reserved_path(errors, &path.child("path"), text(item, "path"));
-    file_mode(errors, item, "mode", path);
-}
-
-/// Validates file permissions, if they are set.
-pub(super) fn file_mode(errors: &mut Errors, owner: &Value, key: &str, path: &Path) {
-    if let Some(mode) = opt_int(owner, key).filter(|mode| !(0..=0o777).contains(mode)) {
-        errors.push(FieldError::invalid(path.child(key), mode, FILE_MODE));
-    }
+fn data_sources_differ(spec: &Field) -> bool {
+    ["apiGroup", "kind", "name"].iter().any(|key| spec.get("dataSource").get(key).value() != spec.get("dataSourceRef").get(key).value())
 }

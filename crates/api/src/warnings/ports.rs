@@ -1,69 +1,55 @@
 //! Warnings about conflicting container ports. Models the port section of `warningsForPodSpecAndMeta`.
 
+use super::Warnings;
+use crate::field::{CONTAINERS, Field};
 use crate::go_text::quote;
-use crate::validation::container::visit_containers;
-use crate::validation::fields::{Path, int, items, text};
-use crate::value::Value;
 use std::collections::BTreeMap;
 
-/// Warns about ports that are defined twice and port names that are used twice.
-pub(super) fn ports(warnings: &mut Vec<String>, spec: &Value, path: &Path) {
-    let mut seen: BTreeMap<String, Vec<(Path, &Value)>> = BTreeMap::new();
-    visit_containers(spec, path, |container, path| {
-        for (i, port) in items(container, "ports").iter().enumerate() {
-            let path = path.child("ports").index(i);
-            if !text(port, "hostIP").is_empty() && int(port, "hostPort") == 0 {
-                warnings.push(format!("{path}: hostIP set without hostPort: {}", go_plus_v(port)));
-            }
-            let others = seen.entry(format!("{}/{}", int(port, "containerPort"), text(port, "protocol"))).or_default();
-            for (other_path, other) in others.iter() {
-                if let Some(kind) = conflict(port, other) {
-                    warnings.push(format!("{path}: {kind} port definition with {other_path}"));
-                }
-            }
-            others.push((path, port));
-        }
-    });
-    let mut names: BTreeMap<&str, Path> = BTreeMap::new();
-    visit_containers(spec, path, |container, path| {
-        for (i, port) in items(container, "ports").iter().enumerate().filter(|(_, port)| !text(port, "name").is_empty()) {
-            let (name, path) = (text(port, "name"), path.child("ports").index(i));
-            match names.get(name) {
-                Some(other) => {
-                    let use_of = "services and probes that select ports by name will use";
-                    warnings.push(format!("{path}: duplicate port name {} with {other}, {use_of} {other}", quote(name)));
-                }
-                None => {
-                    names.insert(name, path);
-                }
-            }
-        }
-    });
+struct Port<'a> {
+    field: Field<'a>,
+    name: &'a str,
+    number: i64,
+    protocol: &'a str,
+    host_ip: &'a str,
+    host_port: i64,
 }
 
-/// Returns how two definitions of the same port and protocol conflict.
-fn conflict(a: &Value, b: &Value) -> Option<&'static str> {
-    let (host_a, host_b) = (int(a, "hostPort"), int(b, "hostPort"));
-    let (ip_a, ip_b) = (text(a, "hostIP"), text(b, "hostIP"));
-    if host_a == host_b && ip_a == ip_b {
-        Some("duplicate")
-    } else if host_a == 0 || host_b == 0 {
-        Some("overlapping")
-    } else if host_a == host_b && ip_a.is_empty() != ip_b.is_empty() {
-        Some("dangerously ambiguous")
-    } else {
-        None
+/// Warns about ports of a Pod spec that are defined twice, and then about port names that are used twice.
+pub(super) fn conflicts(spec: &Field, warnings: &mut Warnings) {
+    let ports: Vec<Port> = spec.select(CONTAINERS).iter().flat_map(|container| container.select("ports[]")).map(Port::read).collect();
+    let mut by_number: BTreeMap<_, Vec<&Port>> = BTreeMap::new();
+    for port @ Port { field, name, number, protocol, host_ip, host_port } in &ports {
+        if !host_ip.is_empty() && *host_port == 0 {
+            let members = format!("Name:{name} HostPort:0 ContainerPort:{number} Protocol:{protocol} HostIP:{host_ip}");
+            warnings.add(field, &format!("hostIP set without hostPort: {{{members}}}"));
+        }
+        let earlier = by_number.entry((number, protocol)).or_default();
+        let conflicts = earlier.iter().filter_map(|other| Some(format!("{} port definition with {}", port.conflict(other)?, other.field)));
+        warnings.add_all(field, conflicts);
+        earlier.push(port);
+    }
+    let mut by_name = BTreeMap::new();
+    for Port { field, name, .. } in ports.iter().filter(|port| !port.name.is_empty()) {
+        let first = *by_name.entry(name).or_insert(field);
+        if !std::ptr::eq(first, field) {
+            let consequence = "services and probes that select ports by name will use";
+            warnings.add(field, &format!("duplicate port name {} with {first}, {consequence} {first}", quote(name)));
+        }
     }
 }
 
-/// Formats a port as `%+v` prints the internal `ContainerPort` struct.
-fn go_plus_v(port: &Value) -> String {
-    format!(
-        "{{Name:{} HostPort:{} ContainerPort:{} Protocol:{} HostIP:{}}}",
-        text(port, "name"),
-        int(port, "hostPort"),
-        int(port, "containerPort"),
-        text(port, "protocol"),
-        text(port, "hostIP")
-    )
+impl<'a> Port<'a> {
+    fn read(field: Field<'a>) -> Port<'a> {
+        let [name, protocol, host_ip] = ["name", "protocol", "hostIP"].map(|key| field.get(key).text());
+        Port { name, protocol, host_ip, number: field.get("containerPort").int(), host_port: field.get("hostPort").int(), field }
+    }
+
+    /// Returns how two definitions of the same port and protocol conflict.
+    fn conflict(&self, other: &Port) -> Option<&'static str> {
+        match (self.host_port, other.host_port) {
+            (a, b) if a == b && self.host_ip == other.host_ip => Some("duplicate"),
+            (0, _) | (_, 0) => Some("overlapping"),
+            (a, b) => (a == b && self.host_ip.is_empty() != other.host_ip.is_empty()).then_some("dangerously ambiguous"),
+        }
+    }
 }

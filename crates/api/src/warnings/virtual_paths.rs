@@ -1,86 +1,55 @@
 //! Warnings about files in a volume whose paths overlap. Models `warningsForOverlappingVirtualPaths` of
 //! pkg/api/pod/warnings.go, without the volume sources that the server drops.
 
+use super::Warnings;
+use crate::field::Field;
 use crate::go_text::quote;
-use crate::validation::fields::{get, items, text};
-use crate::value::Value;
-use std::fmt;
 
-/// A path and its source. The source is empty if the volume has only one.
-#[derive(Clone, PartialEq)]
-struct PathAndSource {
-    path: String,
-    source: String,
-}
+const SOURCES_OF_FILES: &str = "configMap|secret|downwardAPI";
 
-impl fmt::Display for PathAndSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&quote(&self.path))?;
-        if self.source.is_empty() { Ok(()) } else { write!(f, " ({})", self.source) }
-    }
-}
+/// A path with one slash at its end, and how a warning names the file.
+type File = (String, String);
 
 /// Warns about files with the same path, and files inside the path of another.
-pub(super) fn overlapping(warnings: &mut Vec<String>, volumes: &[Value]) {
-    for volume in volumes {
-        let name = quote(text(volume, "name"));
-        let named = |kind: &str, source: &Value, key: &str| format!("{kind} {}", quote(text(source, key)));
-        let simple = [
-            ("configMap", get(volume, "configMap").map(|source| named("ConfigMap", source, "name"))),
-            ("secret", get(volume, "secret").map(|source| named("Secret", source, "secretName"))),
-            ("downwardAPI", get(volume, "downwardAPI").map(|_| "DownwardAPI".to_string())),
-        ];
-        for (key, description) in simple {
-            if let (Some(source), Some(description)) = (get(volume, key), description) {
-                let mut seen = Vec::new();
-                check_for_overlap(warnings, &mut seen, paths_of(source, ""), &format!("volume {name} ({description})"));
-            }
-        }
-        if let Some(projected) = get(volume, "projected") {
-            let mut seen = Vec::new();
-            for source in items(projected, "sources") {
-                match projected_paths(source) {
-                    Some(paths) => check_for_overlap(warnings, &mut seen, paths, &format!("volume {name} (Projected)")),
-                    None => warnings.push(format!("volume {name} (Projected) has no sources provided")),
-                }
-            }
+pub(super) fn overlapping(volume: &Field, warnings: &mut Warnings) {
+    let subject = |kind: &str| format!("volume {} ({kind})", quote(volume.get("name").text()));
+    for source in volume.select(SOURCES_OF_FILES).iter().filter(|source| source.has("items")) {
+        let subject = subject(&describe(source));
+        source.select("items[].path").iter().fold(Vec::new(), |files, path| add_file(files, path, "", &subject, warnings));
+    }
+    let mut files = Vec::new();
+    for projection in volume.select("projected.sources[]") {
+        let subject = subject("Projected");
+        let listed = projection.select(SOURCES_OF_FILES).into_iter().find(|source| source.has("items"));
+        let source = listed.unwrap_or_else(|| projection.get("serviceAccountToken"));
+        if source.is_set() {
+            let origin = format!(" ({})", describe(&source));
+            let paths = source.select(if source.key() == "serviceAccountToken" { "path" } else { "items[].path" });
+            files = paths.iter().fold(files, |files, path| add_file(files, path, &origin, &subject, warnings));
+        } else if projection.count(SOURCES_OF_FILES) == 0 {
+            warnings.0.push(format!("{subject} has no sources provided"));
         }
     }
 }
 
-/// Returns the files of one source of a projected volume, or `None` if no source type is set.
-fn projected_paths(source: &Value) -> Option<Vec<PathAndSource>> {
-    for (key, kind) in [("configMap", "ConfigMap"), ("secret", "Secret"), ("downwardAPI", "DownwardAPI")] {
-        if let Some(files) = get(source, key).filter(|files| get(files, "items").is_some()) {
-            let name = if key == "downwardAPI" { kind.to_string() } else { format!("{kind} {}", quote(text(files, "name"))) };
-            return Some(paths_of(files, &name));
-        }
-    }
-    if let Some(token) = get(source, "serviceAccountToken") {
-        return Some(vec![PathAndSource::new(text(token, "path"), "ServiceAccountToken")]);
-    }
-    ["configMap", "secret", "downwardAPI"].iter().any(|key| get(source, key).is_some()).then(Vec::new)
-}
-
-/// Models `extractPaths` and `extractPathsDownwardAPI`.
-fn paths_of(files: &Value, source: &str) -> Vec<PathAndSource> {
-    items(files, "items").iter().map(|file| PathAndSource::new(text(file, "path"), source)).collect()
-}
-
-impl PathAndSource {
-    fn new(path: &str, source: &str) -> PathAndSource {
-        PathAndSource { path: path.trim_end_matches('/').to_string(), source: source.to_string() }
+fn describe(source: &Field) -> String {
+    let name = quote(source.get(if source.has("secretName") { "secretName" } else { "name" }).text());
+    match source.key() {
+        "configMap" => format!("ConfigMap {name}"),
+        "secret" => format!("Secret {name}"),
+        "downwardAPI" => "DownwardAPI".to_string(),
+        _ => "ServiceAccountToken".to_string(),
     }
 }
 
-/// Warns about each path that overlaps an earlier one. Models `checkForOverlap`.
-fn check_for_overlap(warnings: &mut Vec<String>, seen: &mut Vec<PathAndSource>, paths: Vec<PathAndSource>, volume: &str) {
-    for new in paths {
-        let inside = |a: &str, b: &str| format!("{a}/").starts_with(&format!("{b}/"));
-        let overlaps = |old: &&PathAndSource| !old.path.is_empty() && (inside(&old.path, &new.path) || inside(&new.path, &old.path));
-        if !new.path.is_empty() {
-            warnings.extend(seen.iter().filter(overlaps).map(|old| format!("{volume}: overlapping paths: {new} with {old}")));
-        }
-        seen.push(new);
+/// Adds a file, with a warning for each earlier one that it overlaps.
+fn add_file(mut files: Vec<File>, path: &Field, origin: &str, subject: &str, warnings: &mut Warnings) -> Vec<File> {
+    let path = path.text().trim_end_matches('/');
+    if !path.is_empty() {
+        let (directory, name) = (format!("{path}/"), quote(path) + origin);
+        let overlaps = files.iter().filter(|(other, _)| other.starts_with(&directory) || directory.starts_with(other));
+        warnings.0.extend(overlaps.map(|(_, other)| format!("{subject}: overlapping paths: {name} with {other}")));
+        files.push((directory, name));
     }
+    files
 }
