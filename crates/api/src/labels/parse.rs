@@ -1,228 +1,106 @@
-//! Parses selectors such as `app=web,tier in (a, b),!x`. Models `labels.Parser` and `labels.Lexer`.
+//! Parses selectors such as `app=web,tier in (a, b),!x`. Accepts the same texts as `labels.Parse`, and has its errors.
 
 use super::selector::{Operator, Requirement, key_error};
 use std::collections::BTreeSet;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Token {
-    EndOfString,
-    ClosedParenthesis,
-    Comma,
-    DoesNotExist,
-    DoubleEquals,
-    Equals,
-    GreaterThan,
-    Identifier,
-    In,
-    LessThan,
-    NotEquals,
-    NotIn,
-    OpenParenthesis,
-}
+const SYMBOLS: [char; 7] = ['=', '!', '(', ')', ',', '>', '<'];
+const SPACES: [char; 4] = [' ', '\t', '\r', '\n'];
 
-/// Parses the requirements of a selector in text order. Models `Parser.parse`.
+/// The token after the last one.
+const END: &str = "";
+
+const OPERATORS: [(&str, Operator); 7] = [
+    ("in", Operator::In),
+    ("notin", Operator::NotIn),
+    ("=", Operator::Equals),
+    ("==", Operator::DoubleEquals),
+    ("!=", Operator::NotEquals),
+    (">", Operator::GreaterThan),
+    ("<", Operator::LessThan),
+];
+
+/// Returns the requirements of a selector in text order.
 pub(super) fn parse(text: &str) -> Result<Vec<Requirement>, String> {
-    let mut parser = Parser { tokens: scan(text), position: 0 };
+    let tokens = tokens(text);
+    let starts_requirement = |token: &str| token == "!" || is_word(token);
+    let mut rest = match tokens[0] {
+        END => return Ok(Vec::new()),
+        first if starts_requirement(first) => &tokens[..],
+        found => return expected(found, "!, identifier, or 'end of string'"),
+    };
     let mut requirements = Vec::new();
     loop {
-        match parser.lookahead() {
-            (Token::Identifier | Token::DoesNotExist, _) => {
-                let requirement = parser.parse_requirement().map_err(|error| format!("unable to parse requirement: {error}"))?;
-                requirements.push(requirement);
-                match parser.consume() {
-                    (Token::EndOfString, _) => return Ok(requirements),
-                    (Token::Comma, _) => match parser.lookahead() {
-                        (Token::Identifier | Token::DoesNotExist, _) => {}
-                        (_, found) => return Err(format!("found '{found}', expected: identifier after ','")),
-                    },
-                    (_, found) => return Err(format!("found '{found}', expected: ',' or 'end of string'")),
-                }
-            }
-            (Token::EndOfString, _) => return Ok(requirements),
-            (_, found) => return Err(format!("found '{found}', expected: !, identifier, or 'end of string'")),
-        }
+        let (requirement, after) = requirement(rest).map_err(|error| format!("unable to parse requirement: {error}"))?;
+        requirements.push(requirement);
+        rest = match after {
+            [END] => return Ok(requirements),
+            [",", next, ..] if starts_requirement(next) => &after[1..],
+            [",", found, ..] => return expected(found, "identifier after ','"),
+            _ => return expected(after[0], "',' or 'end of string'"),
+        };
     }
 }
 
-/// Splits a text into tokens. The last one is always `EndOfString`. Models `Lexer`, which treats NUL as the end of a
-/// token, or as the end of the text if no token comes before it.
-fn scan(text: &str) -> Vec<(Token, &str)> {
-    let is_special = |c: char| "=!(),><".contains(c);
-    let is_space = |c: char| " \t\r\n".contains(c);
-    let mut rest = text;
+/// Splits a text into words and symbols, followed by `END`. A NUL directly after a token counts as a space; any other
+/// ends the text.
+fn tokens(mut text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
-    loop {
-        rest = rest.trim_start_matches(is_space);
-        let Some(first) = rest.chars().next().filter(|c| *c != '\0') else {
-            tokens.push((Token::EndOfString, ""));
-            return tokens;
+    while tokens.last() != Some(&END) {
+        text = text.trim_start_matches(SPACES);
+        let length = match text.as_bytes() {
+            [b'=' | b'!', b'=', ..] => 2,
+            _ if text.starts_with(SYMBOLS) => 1,
+            _ => text.find(|c| SYMBOLS.contains(&c) || SPACES.contains(&c) || c == '\0').unwrap_or(text.len()),
         };
-        let length = if !is_special(first) {
-            rest.find(|c| is_special(c) || is_space(c) || c == '\0').unwrap_or(rest.len())
-        } else if rest.starts_with("==") || rest.starts_with("!=") {
-            2
-        } else {
-            1
-        };
-        let (literal, after) = rest.split_at(length);
-        tokens.push((token(literal), literal));
-        rest = after.strip_prefix('\0').unwrap_or(after);
+        let (token, rest) = text.split_at(length);
+        tokens.push(token);
+        text = rest.strip_prefix('\0').unwrap_or(rest);
     }
+    tokens
 }
 
-fn token(literal: &str) -> Token {
-    match literal {
-        ")" => Token::ClosedParenthesis,
-        "," => Token::Comma,
-        "!" => Token::DoesNotExist,
-        "==" => Token::DoubleEquals,
-        "=" => Token::Equals,
-        ">" => Token::GreaterThan,
-        "in" => Token::In,
-        "<" => Token::LessThan,
-        "!=" => Token::NotEquals,
-        "notin" => Token::NotIn,
-        "(" => Token::OpenParenthesis,
-        _ => Token::Identifier,
-    }
+/// `in` and `notin` are words, too: they can be keys and values.
+fn is_word(token: &str) -> bool {
+    token != END && !token.starts_with(SYMBOLS)
 }
 
-struct Parser<'a> {
-    tokens: Vec<(Token, &'a str)>,
-    position: usize,
+fn expected<T>(found: &str, alternatives: &str) -> Result<T, String> {
+    Err(format!("found '{found}', expected: {alternatives}"))
 }
 
-impl<'a> Parser<'a> {
-    /// Returns the next token where an operator is expected.
-    fn lookahead_operator(&self) -> (Token, &'a str) {
-        self.tokens.get(self.position).copied().unwrap_or((Token::EndOfString, ""))
+/// Returns the requirement at the start, and the tokens after it.
+fn requirement<'a>(tokens: &'a [&'a str]) -> Result<(Requirement, &'a [&'a str]), String> {
+    let is_negated = tokens[0] == "!";
+    let (key, rest) = (tokens[usize::from(is_negated)], &tokens[usize::from(is_negated) + 1..]);
+    if !is_word(key) {
+        return expected(key, "identifier");
     }
+    key_error("<nil>", key).map_or(Ok(()), |error| Err(error.message()))?;
+    let operator = OPERATORS.iter().find(|(token, _)| *token == rest[0]).map(|(_, operator)| *operator);
+    let (operator, (values, length)) = match (operator, rest) {
+        _ if is_negated => (Operator::DoesNotExist, (Vec::new(), 0)),
+        (_, [END | ",", ..]) => (Operator::Exists, (Vec::new(), 0)),
+        (None, _) => return expected(rest[0], "in, notin, =, ==, !=, gt, lt"),
+        (Some(operator), ["in" | "notin", "(", ..]) => (operator, set(rest)?),
+        (_, ["in" | "notin", found, ..]) => return Err(format!("found '{found}' expected: '('")),
+        (Some(operator), [_, END | ",", ..]) => (operator, (vec![String::new()], 1)),
+        (Some(operator), [_, value, ..]) if is_word(value) => (operator, (vec![value.to_string()], 2)),
+        _ => return expected(rest[1], "identifier"),
+    };
+    Ok((Requirement::new(key, operator, values)?, &rest[length..]))
+}
 
-    /// Returns the next token where a key or value is expected. There, `in` and `notin` are ordinary words.
-    fn lookahead(&self) -> (Token, &'a str) {
-        match self.lookahead_operator() {
-            (Token::In | Token::NotIn, literal) => (Token::Identifier, literal),
-            other => other,
+/// Returns the sorted values of `in (a, b)`, and its number of tokens. A value may be empty: `()` has one and `(a,)` two.
+fn set(tokens: &[&str]) -> Result<(Vec<String>, usize), String> {
+    let is_value_or_comma = |at: &usize| tokens[*at] == "," || is_word(tokens[*at]) && !is_word(tokens[at - 1]);
+    let end = 2 + (2..).take_while(is_value_or_comma).count();
+    match (tokens[end - 1], tokens[end]) {
+        (_, ")") => {
+            let values: BTreeSet<String> = tokens[2..end].split(|token| *token == ",").map(<[&str]>::concat).collect();
+            Ok((values.into_iter().collect(), end + 1))
         }
-    }
-
-    fn consume(&mut self) -> (Token, &'a str) {
-        let token = self.lookahead();
-        self.position += 1;
-        token
-    }
-
-    /// Models `parseRequirement`.
-    fn parse_requirement(&mut self) -> Result<Requirement, String> {
-        let (key, operator) = self.parse_key_and_infer_operator()?;
-        if let Some(operator) = operator {
-            return Requirement::new(key, operator, Vec::new());
-        }
-        let operator = self.parse_operator()?;
-        let values = match operator {
-            Operator::In | Operator::NotIn => self.parse_values()?,
-            _ => BTreeSet::from([self.parse_exact_value()?]),
-        };
-        Requirement::new(key, operator, values.into_iter().map(str::to_string).collect())
-    }
-
-    /// Parses a key. Also returns the operator if it is `Exists` or `DoesNotExist`. Models `parseKeyAndInferOperator`.
-    fn parse_key_and_infer_operator(&mut self) -> Result<(&'a str, Option<Operator>), String> {
-        let (mut token, mut literal) = self.consume();
-        let negated = token == Token::DoesNotExist;
-        if negated {
-            (token, literal) = self.consume();
-        }
-        if token != Token::Identifier {
-            return Err(format!("found '{literal}', expected: identifier"));
-        }
-        if let Some(error) = key_error("<nil>", literal) {
-            return Err(error.message());
-        }
-        let alone = matches!(self.lookahead().0, Token::EndOfString | Token::Comma);
-        let operator = if negated { Some(Operator::DoesNotExist) } else { alone.then_some(Operator::Exists) };
-        Ok((literal, operator))
-    }
-
-    /// Models `parseOperator`.
-    fn parse_operator(&mut self) -> Result<Operator, String> {
-        let (token, literal) = self.lookahead_operator();
-        self.position += 1;
-        match token {
-            Token::In => Ok(Operator::In),
-            Token::Equals => Ok(Operator::Equals),
-            Token::DoubleEquals => Ok(Operator::DoubleEquals),
-            Token::GreaterThan => Ok(Operator::GreaterThan),
-            Token::LessThan => Ok(Operator::LessThan),
-            Token::NotIn => Ok(Operator::NotIn),
-            Token::NotEquals => Ok(Operator::NotEquals),
-            _ => Err(format!("found '{literal}', expected: in, notin, =, ==, !=, gt, lt")),
-        }
-    }
-
-    /// Parses the values after `in` or `notin`. Models `parseValues`.
-    fn parse_values(&mut self) -> Result<BTreeSet<&'a str>, String> {
-        let (token, literal) = self.consume();
-        if token != Token::OpenParenthesis {
-            return Err(format!("found '{literal}' expected: '('"));
-        }
-        match self.lookahead() {
-            (Token::Identifier | Token::Comma, literal) => {
-                let values = self.parse_identifiers_list()?;
-                match self.consume() {
-                    (Token::ClosedParenthesis, _) => Ok(values),
-                    _ => Err(format!("found '{literal}', expected: ')'")),
-                }
-            }
-            (Token::ClosedParenthesis, _) => {
-                self.consume();
-                Ok(BTreeSet::from([""]))
-            }
-            (_, literal) => Err(format!("found '{literal}', expected: ',', ')' or identifier")),
-        }
-    }
-
-    /// Parses comma-separated values, which may be empty. Models `parseIdentifiersList`.
-    fn parse_identifiers_list(&mut self) -> Result<BTreeSet<&'a str>, String> {
-        let mut values = BTreeSet::new();
-        loop {
-            match self.consume() {
-                (Token::Identifier, literal) => {
-                    values.insert(literal);
-                    match self.lookahead() {
-                        (Token::Comma, _) => {}
-                        (Token::ClosedParenthesis, _) => return Ok(values),
-                        (_, found) => return Err(format!("found '{found}', expected: ',' or ')'")),
-                    }
-                }
-                (Token::Comma, _) => {
-                    if values.is_empty() {
-                        values.insert("");
-                    }
-                    match self.lookahead().0 {
-                        Token::ClosedParenthesis => {
-                            values.insert("");
-                            return Ok(values);
-                        }
-                        Token::Comma => {
-                            values.insert("");
-                        }
-                        _ => {}
-                    }
-                }
-                (_, found) => return Err(format!("found '{found}', expected: ',', or identifier")),
-            }
-        }
-    }
-
-    /// Parses the value after `=`, `==`, `!=`, `<` or `>`. Models `parseExactValue`.
-    fn parse_exact_value(&mut self) -> Result<&'a str, String> {
-        if matches!(self.lookahead().0, Token::EndOfString | Token::Comma) {
-            return Ok("");
-        }
-        match self.consume() {
-            (Token::Identifier, literal) => Ok(literal),
-            (_, literal) => Err(format!("found '{literal}', expected: identifier")),
-        }
+        ("(", found) => expected(found, "',', ')' or identifier"),
+        (",", found) => expected(found, "',', or identifier"),
+        (_, found) => expected(found, "',' or ')'"),
     }
 }

@@ -1,157 +1,104 @@
-//! Parses quantities. Models `ParseQuantity` and `parseQuantityString` (k8s.io/apimachinery/pkg/api/resource).
+//! Parses quantities, with the results and errors of `ParseQuantity` (k8s.io/apimachinery/pkg/api/resource).
 //!
 //! Rejects numbers with more than `MAX_DIGITS` digits, for which upstream can run for minutes.
 
+use super::natural::Natural;
 use super::{Amount, Decimal, Format, Quantity};
-use crate::quantity::natural::Natural;
-use std::cmp::Ordering;
 
 const FORMAT_ERROR: &str = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const NUMERIC_ERROR: &str = "unable to parse numeric part of quantity";
 const SUFFIX_ERROR: &str = "unable to parse quantity's suffix";
 
-/// Number of decimal digits that always fit in an `int64`.
-const MAX_INT64_DIGITS: i32 = 18;
-
-/// The smallest scale that is stored: nano.
+/// The smallest power of ten that is stored.
 const NANO: i32 = -9;
 
 /// Maximum number of digits, both as written and after applying the exponent.
 const MAX_DIGITS: usize = 20_000;
 
-/// The parts of a quantity's text.
-struct Parts<'a> {
-    positive: bool,
-    /// Sign, digits and decimal point.
-    value: &'a str,
-    /// Digits before the decimal point without leading zeros, or `0` if there are none.
-    num: &'a str,
-    /// Digits after the decimal point.
-    denom: &'a str,
-    suffix: &'a str,
-}
-
-/// A suffix as a factor: `base` to the power of `exponent`.
-struct Suffix {
-    base: u32,
-    exponent: i32,
+/// A quantity as it is written: ± `whole`.`fraction` × 10^`tens` × 2^`twos`.
+struct Written<'a> {
+    text: &'a str,
+    whole: &'a str,
+    fraction: &'a str,
+    tens: i32,
+    twos: i32,
     format: Format,
 }
 
-/// Models `ParseQuantity`.
 pub(super) fn parse(text: &str) -> Result<Quantity, String> {
-    if text.is_empty() {
+    let (whole, rest) = leading_digits(without_sign(text));
+    let (fraction, suffix) = rest.strip_prefix('.').map_or(("", rest), leading_digits);
+    let after_letters = suffix.trim_start_matches(|c| "eEinumkKMGTP".contains(c));
+    if text.is_empty() || !leading_digits(without_sign(after_letters)).1.is_empty() {
         return Err(FORMAT_ERROR.to_string());
     }
-    if text == "0" {
-        return Ok(Quantity { amount: Amount::Int { value: 0, scale: 0 }, text: text.to_string(), format: Format::DecimalSI });
-    }
-    let parts = split(text)?;
-    let suffix = interpret(parts.suffix).ok_or(SUFFIX_ERROR)?;
-    if let Some(quantity) = parse_int64(text, &parts, &suffix) {
-        return Ok(quantity);
-    }
-    parse_decimal(&parts, &suffix)
-}
-
-/// Models `parseQuantityString`.
-fn split(text: &str) -> Result<Parts<'_>, String> {
-    let bytes = text.as_bytes();
-    let run = |from: usize, accept: &dyn Fn(u8) -> bool| from + bytes[from..].iter().take_while(|c| accept(**c)).count();
-    let digit = |c: u8| c.is_ascii_digit();
-    let signed = matches!(bytes.first(), Some(b'+' | b'-'));
-    let positive = bytes.first() != Some(&b'-');
-    let digits = run(usize::from(signed), &|c| c == b'0');
-    if digits == bytes.len() {
-        return Ok(Parts { positive, value: "0", num: "0", denom: "", suffix: "" });
-    }
-    let mut end = run(digits, &digit);
-    let num = if end == digits { "0" } else { &text[digits..end] };
-    let mut denom = "";
-    if bytes.get(end) == Some(&b'.') {
-        let after = run(end + 1, &digit);
-        denom = &text[end + 1..after];
-        end = after;
-    }
-    let value = &text[..end];
-    let letters = run(end, &|c| b"eEinumkKMGTP".contains(&c));
-    let sign = usize::from(matches!(bytes.get(letters), Some(b'+' | b'-')));
-    if run(letters + sign, &digit) < bytes.len() {
-        return Err(FORMAT_ERROR.to_string());
-    }
-    Ok(Parts { positive, value, num, denom, suffix: &text[end..] })
-}
-
-/// Models `suffixHandler.interpret`. Exponents wrap at 32 bits, as in upstream's conversion.
-fn interpret(suffix: &str) -> Option<Suffix> {
-    if let Some((_, exponent)) = Format::DECIMAL_SUFFIXES.iter().find(|(name, _)| *name == suffix) {
-        return Some(Suffix { base: 10, exponent: *exponent, format: Format::DecimalSI });
-    }
-    if let Some((_, exponent)) = Format::BINARY_SUFFIXES.iter().find(|(name, _)| *name == suffix) {
-        return Some(Suffix { base: 2, exponent: *exponent, format: Format::BinarySI });
-    }
-    let exponent: i64 = suffix.strip_prefix(['e', 'E'])?.parse().ok()?;
-    Some(Suffix { base: 10, exponent: exponent as i32, format: Format::DecimalExponent })
-}
-
-/// Parses numbers that are short enough to fit in 64 bits. Returns `None` for all others.
-fn parse_int64(text: &str, parts: &Parts<'_>, suffix: &Suffix) -> Option<Quantity> {
-    let length = |digits: &str| i32::try_from(digits.len()).unwrap_or(i32::MAX);
-    let (mut scale, mantissa, precision) = match suffix.format {
-        Format::BinarySI if parts.denom.is_empty() => {
-            (0, 1i64 << suffix.exponent, (15 - suffix.exponent * 3 / 10 - 1).saturating_sub(length(parts.num)))
-        }
-        Format::BinarySI => return None,
-        _ => (suffix.exponent, 1, MAX_INT64_DIGITS.saturating_sub(length(parts.num)).saturating_sub(length(parts.denom))),
+    let power = |suffixes: &[(&str, i32)]| suffixes.iter().find(|(name, _)| *name == suffix).map(|(_, power)| *power);
+    let exponent = suffix.strip_prefix(['e', 'E']).and_then(|digits| digits.parse::<i64>().ok());
+    let (format, tens, twos) = match (power(&Format::DECIMAL_SUFFIXES), power(&Format::BINARY_SUFFIXES), exponent) {
+        (Some(tens), ..) => (Format::DecimalSI, tens, 0),
+        (_, Some(twos), _) => (Format::BinarySI, 0, twos),
+        // The server keeps only the low 32 bits of an exponent.
+        (.., Some(tens)) => (Format::DecimalExponent, tens as i32, 0),
+        _ => return Err(SUFFIX_ERROR.to_string()),
     };
-    if precision < 0 {
-        return None;
-    }
-    scale = i32::wrapping_sub(scale, length(parts.denom));
-    if scale < NANO {
-        return None;
-    }
-    let shifted = format!("{}{}", parts.num, parts.denom);
-    let digits: i64 = shifted.parse().ok()?;
-    let magnitude = digits.checked_mul(mantissa)?;
-    let canonical = match suffix.format {
-        Format::BinarySI => suffix.exponent % 10 == 0 && digits & 0x07 != 0,
-        _ => scale % 3 == 0 && !shifted.ends_with("000") && !shifted.starts_with('0'),
-    };
-    let value = if parts.positive { magnitude } else { -magnitude };
-    let text = if canonical { text.to_string() } else { String::new() };
-    Some(Quantity { amount: Amount::Int { value, scale }, text, format: suffix.format })
+    let written = Written { text, whole, fraction, tens, twos, format };
+    written.as_integer().or_else(|| written.as_decimal()).ok_or_else(|| NUMERIC_ERROR.to_string())
 }
 
-/// Parses all other numbers: rounds away from zero to nano, and caps binary quantities at the maximum `int64`.
-fn parse_decimal(parts: &Parts<'_>, suffix: &Suffix) -> Result<Quantity, String> {
-    let (before, after) = parts.value.split_once('.').unwrap_or((parts.value, ""));
-    let digits = format!("{}{after}", before.trim_start_matches(['+', '-']));
-    if digits.is_empty() || digits.len() > MAX_DIGITS {
-        return Err(NUMERIC_ERROR.to_string());
+fn without_sign(text: &str) -> &str {
+    text.strip_prefix(['+', '-']).unwrap_or(text)
+}
+
+fn leading_digits(text: &str) -> (&str, &str) {
+    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
+}
+
+impl Written<'_> {
+    /// Returns the power of ten of the last digit: -1 for `1.5`, and 2 for `1.5k`.
+    fn scale(&self) -> i32 {
+        self.tens.wrapping_sub(self.fraction.len() as i32)
     }
-    let mut unscaled = Natural::from_digits(&digits);
-    let mut scale = after.len() as i32;
-    if suffix.base == 10 {
-        scale = scale.wrapping_sub(suffix.exponent);
-    } else {
-        unscaled.multiply(1 << suffix.exponent);
+
+    /// Returns `None` unless the server stores the number in 64 bits. That depends on the number of digits, not the value.
+    fn as_integer(&self) -> Option<Quantity> {
+        let whole = Some(self.whole.trim_start_matches('0')).filter(|digits| !digits.is_empty()).unwrap_or("0");
+        let max_digits = match (self.twos, self.fraction) {
+            (0, _) => 18,
+            (10, "") => 11,
+            (20, "") => 8,
+            (30, "") => 5,
+            (40, "") => 2,
+            _ => 0,
+        };
+        let digits = Some([whole, self.fraction].concat()).filter(|digits| digits.len() <= max_digits && self.scale() >= NANO)?;
+        let number: i64 = digits.parse().ok()?;
+        // The server keeps a text that looks canonical to it, even `+1` or `01`. The template hash depends on that.
+        let is_kept = match self.format {
+            Format::BinarySI => number % 8 != 0,
+            _ => self.text == "0" || self.scale() % 3 == 0 && number % 1000 != 0 && whole != "0",
+        };
+        let value = (number << self.twos) * if self.text.starts_with('-') { -1 } else { 1 };
+        let text = if is_kept { self.text } else { "" };
+        Some(Quantity { amount: Amount::Int { value, scale: self.scale() }, text: text.to_string(), format: self.format })
     }
-    let negative = parts.value.starts_with('-') && !unscaled.is_zero();
-    let mut amount = Decimal { negative: false, unscaled, scale };
-    if !amount.unscaled.is_zero() {
-        amount = amount.round_up(-NANO, MAX_DIGITS).ok_or(NUMERIC_ERROR)?;
-    }
-    let mut format = suffix.format;
-    if format == Format::BinarySI {
-        let max = Decimal::from_int64(i64::MAX, 0);
-        if amount.compare(&max) == Ordering::Greater {
-            amount = max;
+
+    /// Rounds away from zero to nano. A binary quantity is capped at 2^63 - 1, and below 1 it gets a decimal suffix.
+    fn as_decimal(&self) -> Option<Quantity> {
+        let digits = Some([self.whole, self.fraction].concat()).filter(|digits| (1..=MAX_DIGITS).contains(&digits.len()))?;
+        let mut size = Decimal { negative: false, unscaled: Natural::from_digits(&digits), scale: self.scale().wrapping_neg() };
+        size.unscaled.multiply(1 << self.twos);
+        let quantity = |size: Decimal, format| {
+            let negative = self.text.starts_with('-') && size.sign() != 0;
+            Some(Quantity { amount: Amount::Dec(Decimal { negative, ..size }), text: String::new(), format })
+        };
+        if size.sign() == 0 {
+            return quantity(size, self.format);
         }
-        if !amount.unscaled.is_zero() && amount.compare(&Decimal::from_int64(1, 0)) == Ordering::Less {
-            format = Format::DecimalSI;
+        let (size, max) = (size.round_up(-NANO, MAX_DIGITS)?, Decimal::from_int64(i64::MAX, 0));
+        match self.format {
+            Format::BinarySI if size.compare(&max).is_gt() => quantity(max, Format::BinarySI),
+            Format::BinarySI if size.compare(&Decimal::from_int64(1, 0)).is_lt() => quantity(size, Format::DecimalSI),
+            format => quantity(size, format),
         }
     }
-    amount.negative = negative;
-    Ok(Quantity { amount: Amount::Dec(amount), text: String::new(), format })
 }

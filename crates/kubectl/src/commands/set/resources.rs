@@ -41,15 +41,10 @@ pub(crate) fn resources(context: &mut Context<'_>, call: &Call) -> Result<Outcom
 
 /// Returns whether a container's name matches a pattern, in which `*` stands for any characters. Models `selectContainers`.
 pub(super) fn is_selected(name: &str, pattern: &str) -> bool {
-    let parts: Vec<&str> = pattern.split('*').collect();
-    let (Some((first, parts_after_first)), true) = (parts.split_first(), parts.len() > 1) else { return name == pattern };
-    let Some(mut rest) = name.strip_prefix(first) else { return false };
-    let Some((last, middle)) = parts_after_first.split_last() else { return rest.is_empty() };
-    for part in middle {
-        let Some(index) = rest.find(part) else { return false };
-        rest = &rest[index + part.len()..];
-    }
-    rest.ends_with(last)
+    let Some((start, rest)) = pattern.split_once('*') else { return name == pattern };
+    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let inner = name.strip_prefix(start).and_then(|name| name.strip_suffix(end));
+    inner.and_then(|inner| middle.split('*').try_fold(inner, |rest, part| Some(rest.split_once(part)?.1))).is_some()
 }
 
 /// Models `populateResourceListV1`.
