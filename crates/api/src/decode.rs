@@ -11,6 +11,7 @@ mod structs;
 use crate::schema;
 use crate::value::{Position, Value};
 use std::num::IntErrorKind;
+use structs::Place;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct StrictError {
@@ -71,12 +72,10 @@ pub fn no_kind_is_registered(value: &Value) -> String {
 /// Decodes an object according to its kind and API version.
 pub fn decode(value: &Value) -> Result<Decoded, DecodeError> {
     let (kind, api_version) = type_meta(value);
-    let mut decoder = structs::Decoder::default();
-    let decoded = match schema::root(api_version, kind) {
-        Some(root) => decoder.decode_root(root, value)?,
-        None => decode_metadata_only(&mut decoder, value)?,
+    let (decoded, strict_errors) = match schema::root(api_version, kind) {
+        Some(root) => structs::decode(root, value, &Place::Root)?,
+        None => decode_metadata_only(value)?,
     };
-    let strict_errors = decoder.into_strict_errors()?;
     check_rollback_to(kind, &decoded)?;
     Ok(Decoded { api_version: api_version.to_string(), kind: kind.to_string(), value: decoded, strict_errors })
 }
@@ -106,17 +105,16 @@ pub fn check_metadata(object: &Value) -> Result<(), DecodeError> {
         let message = format!("Object 'Kind' is missing in '{}'", crate::go_text::marshal(object));
         return Err(DecodeError { message, position: object.get("kind").map_or(object.at, |kind| kind.at) });
     }
-    let mut decoder = structs::Decoder::default();
-    decoder.decode_root(schema::metadata_only_object(), object)?;
-    decoder.into_strict_errors().map(|_| ())
+    structs::decode(schema::metadata_only_object(), object, &Place::Root).map(drop)
 }
 
-fn decode_metadata_only(decoder: &mut structs::Decoder, value: &Value) -> Result<Value, DecodeError> {
+fn decode_metadata_only(value: &Value) -> Result<(Value, Vec<StrictError>), DecodeError> {
     let mut decoded = value.clone();
-    if let Some(metadata) = value.get("metadata") {
-        *decoded.entry("metadata") = decoder.decode_member("metadata", schema::object_meta(), metadata)?;
-    }
-    Ok(decoded)
+    let Some(given) = value.get("metadata") else { return Ok((decoded, Vec::new())) };
+    let place = Place::Member { parent: &Place::Root, owner: "", embedded_in: None, name: "metadata" };
+    let (metadata, strict_errors) = structs::decode(schema::object_meta(), given, &place)?;
+    *decoded.entry("metadata") = metadata;
+    Ok((decoded, strict_errors))
 }
 
 /// Drops fields that are null, as kubectl does before it creates an object. Models `Builder`'s `mapper` with

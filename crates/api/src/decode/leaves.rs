@@ -1,17 +1,16 @@
-//! Decodes types with their own JSON format: quantities, `IntOrString` and times.
+//! Decodes types with their own JSON format: quantities and times.
 //!
-//! Models `Quantity.UnmarshalJSON`, `IntOrString.UnmarshalJSON` and `Time.UnmarshalJSON` with `time.Parse`. One
-//! difference: escapes in the JSON of a quantity are resolved before it is parsed.
+//! Models `Quantity.UnmarshalJSON`, and `Time.UnmarshalJSON` with `time.Parse`. One difference: escapes in
+//! the JSON of a quantity are resolved before it is parsed.
 
 use super::DecodeError;
 use crate::quantity::Quantity;
 use crate::time::Time;
 use crate::value::{Data, Value};
 
-/// Returns the canonical form of a quantity. Null becomes zero.
+/// Returns the canonical form of a quantity.
 pub(super) fn quantity(value: &Value) -> Result<Data, DecodeError> {
     let text = match &value.data {
-        Data::Null => return Ok(Data::String("0".to_string())),
         Data::String(text) => text.trim().to_string(),
         // Numbers are valid quantities. The JSON of any other type is rejected by the parser.
         _ => value.to_json(),
@@ -19,19 +18,6 @@ pub(super) fn quantity(value: &Value) -> Result<Data, DecodeError> {
     match Quantity::parse(&text) {
         Ok(quantity) => Ok(Data::String(quantity.canonical())),
         Err(message) => Err(DecodeError { message, position: value.at }),
-    }
-}
-
-/// Accepts integers and strings. Null becomes zero. An error names the type found.
-pub(super) fn int_or_string(value: &Value) -> Result<Data, String> {
-    match &value.data {
-        Data::Null => Ok(Data::Int(0)),
-        Data::String(_) => Ok(value.data.clone()),
-        Data::Int(number) if i32::try_from(*number).is_ok() => Ok(value.data.clone()),
-        Data::Int(_) | Data::Float(_) => Err(format!("number {}", value.to_json())),
-        Data::Bool(_) => Err("bool".to_string()),
-        Data::List(_) => Err("array".to_string()),
-        Data::Map(_) => Err("object".to_string()),
     }
 }
 

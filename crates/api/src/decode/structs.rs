@@ -1,226 +1,157 @@
-//! Decodes structs, lists, maps and basic types according to the schema.
-//!
-//! Models `decodeState.object`, `array` and `literalStore` of sigs.k8s.io/json.
+//! Decodes structs, lists, maps and basic types according to the schema, with the results and errors of sigs.k8s.io/json.
 
 use super::leaves;
 use super::{DecodeError, StrictError};
-use crate::go_format::json_float;
 use crate::go_text::quote;
 use crate::json::json_type;
 use crate::schema::{Field, Scalar, Struct, Type};
-use crate::value::{Data, Map, Position, Value};
-use std::collections::BTreeSet;
+use crate::value::{Data, Map, Value};
 
 /// Maximum number of unknown fields to report.
 const MAX_STRICT_ERRORS: usize = 100;
 
-/// Formats a number as JSON.
-fn number_text(value: &Value) -> String {
-    match value.data {
-        Data::Float(number) => json_float(number),
-        _ => value.to_json(),
+/// The way from the root to a value.
+pub(super) enum Place<'a> {
+    Root,
+    /// `owner` is the Go name of the struct, and `embedded_in` that of the embedded struct which declares the member.
+    Member {
+        parent: &'a Place<'a>,
+        owner: &'a str,
+        embedded_in: Option<&'a str>,
+        name: &'a str,
+    },
+    Item(&'a Place<'a>, usize),
+    Entry(&'a Place<'a>, &'a str),
+}
+
+impl Place<'_> {
+    /// Returns the path that errors about unknown fields have, such as `spec.containers[0].image`.
+    fn path(&self) -> String {
+        match self {
+            Place::Root => String::new(),
+            Place::Member { parent: Place::Root, name, .. } | Place::Entry(Place::Root, name) => name.to_string(),
+            Place::Member { parent, name, .. } | Place::Entry(parent, name) => format!("{}.{name}", parent.path()),
+            Place::Item(parent, index) => format!("{}[{index}]", parent.path()),
+        }
+    }
+
+    /// Returns the innermost struct and the path that type errors have, such as `Probe` and
+    /// `.spec.containers.livenessProbe.ProbeHandler.exec`.
+    fn go_path(&self) -> (&str, String) {
+        match self {
+            Place::Root => ("", String::new()),
+            Place::Member { parent, owner, embedded_in, name } => {
+                let embedded = embedded_in.map(|structure| format!(".{structure}")).unwrap_or_default();
+                (owner.rsplit('.').next().unwrap_or(owner), format!("{}{embedded}.{name}", parent.go_path().1))
+            }
+            Place::Item(parent, _) | Place::Entry(parent, _) => parent.go_path(),
+        }
+    }
+
+    fn wrong_type(&self, value: &Value, found: &str, expected: &str) -> DecodeError {
+        let target = match self.go_path() {
+            (_, path) if path.is_empty() => "Go value".to_string(),
+            (owner, path) => format!("Go struct field {owner}{path}"),
+        };
+        DecodeError { message: format!("json: cannot unmarshal {found} into {target} of type {expected}"), position: value.at }
     }
 }
 
-/// The current position in the object, and the errors found so far. Models `decodeState`.
+/// Returns the decoded struct and its unknown fields.
+///
+/// An invalid quantity, time or `IntOrString` takes precedence over other errors, even if it comes later.
+pub(super) fn decode(structure: &'static Struct, value: &Value, place: &Place) -> Result<(Value, Vec<StrictError>), DecodeError> {
+    let mut findings = Findings::default();
+    let decoded = convert(&Type::Struct(structure), value, place, &mut findings)?;
+    findings.first_wrong_type.map_or(Ok((decoded, findings.unknown_fields)), Err)
+}
+
 #[derive(Default)]
-pub(super) struct Decoder {
-    /// Name of the innermost struct; empty at the root.
-    structure: &'static str,
-    /// JSON names of the fields that lead to the current value, and Go names of embedded structs.
-    field_stack: Vec<&'static str>,
-    /// Path of the current value in strict errors, such as `spec.template`.
-    path: String,
-    /// The first type error. Decoding continues after it, and returns it at the end.
-    saved_error: Option<DecodeError>,
-    strict_errors: Vec<StrictError>,
-    seen: BTreeSet<String>,
+struct Findings {
+    first_wrong_type: Option<DecodeError>,
+    unknown_fields: Vec<StrictError>,
 }
 
-impl Decoder {
-    pub(super) fn decode_root(&mut self, root: &'static Struct, value: &Value) -> Result<Value, DecodeError> {
-        self.structure(root, value)
-    }
-
-    /// Decodes one field of an object whose other fields are unknown.
-    pub(super) fn decode_member(&mut self, name: &'static str, structure: &'static Struct, value: &Value) -> Result<Value, DecodeError> {
-        self.field_stack.push(name);
-        self.path.push_str(name);
-        let decoded = self.structure(structure, value);
-        self.field_stack.pop();
-        self.path.clear();
-        Ok(Value { at: value.at, key_at: value.key_at, ..decoded? })
-    }
-
-    /// Returns the first type error, or the unknown fields if there is none.
-    pub(super) fn into_strict_errors(self) -> Result<Vec<StrictError>, DecodeError> {
-        match self.saved_error {
-            Some(error) => Err(error),
-            None => Ok(self.strict_errors),
-        }
-    }
-
-    /// Models `addErrorContext` and `UnmarshalTypeError.Error`.
-    fn type_error(&self, found: &str, expected: &str, position: Position) -> DecodeError {
-        let target = if self.field_stack.is_empty() {
-            "Go value".to_string()
-        } else {
-            format!("Go struct field {}.{}", self.structure, self.field_stack.join("."))
-        };
-        DecodeError { message: format!("json: cannot unmarshal {found} into {target} of type {expected}"), position }
-    }
-
-    /// Records a type error, unless there already is one. Models `saveError`.
-    fn save_type_error(&mut self, found: &str, expected: &Type, value: &Value) {
-        if self.saved_error.is_none() {
-            self.saved_error = Some(self.type_error(found, &expected.go_name(), value.at));
-        }
-    }
-
-    fn save_unknown_field(&mut self, key: &str, position: Position) {
-        let path = if self.path.is_empty() { key.to_string() } else { format!("{}.{key}", self.path) };
-        if self.strict_errors.len() < MAX_STRICT_ERRORS && self.seen.insert(path.clone()) {
-            self.strict_errors.push(StrictError { message: format!("unknown field {}", quote(&path)), path, position });
-        }
-    }
-
-    /// Decodes a value. Null becomes nil or the type's zero value.
-    fn value(&mut self, kind: &'static Type, value: &Value) -> Result<Value, DecodeError> {
-        let data = match kind {
-            Type::Pointer(_) | Type::Slice(_) | Type::Map(..) if value.is_null() => Data::Null,
-            Type::Pointer(inner) => return self.value(inner, value),
-            Type::Struct(structure) => self.structure(structure, value)?.data,
-            Type::Slice(item) => self.slice(kind, item, value)?,
-            Type::Map(_, item) => self.map(kind, item, value)?,
-            Type::Scalar(_, scalar) => self.scalar(kind, *scalar, value),
-            Type::Quantity => leaves::quantity(value)?,
-            Type::IntOrString => leaves::int_or_string(value).map_err(|found| self.type_error(&found, "int32", value.at))?,
-            Type::Time => match &value.data {
-                Data::Null => Data::Null,
-                Data::String(text) => leaves::time(text).map_err(|message| DecodeError { message, position: value.at })?,
-                _ => return Err(self.type_error(json_type(value), "string", value.at)),
-            },
-            Type::Open => value.data.clone(),
-        };
-        Ok(Value { data, at: value.at, key_at: value.key_at })
-    }
-
-    fn structure(&mut self, structure: &'static Struct, value: &Value) -> Result<Value, DecodeError> {
-        let mut members = Map::new();
-        match &value.data {
-            Data::Map(given) => {
-                for (key, member) in given {
-                    self.member(structure, key, member, &mut members)?;
-                }
+/// `null` becomes the type's zero value. So do empty lists and maps, which protobuf does not distinguish from nil.
+fn convert(kind: &Type, value: &Value, place: &Place, findings: &mut Findings) -> Result<Value, DecodeError> {
+    let data = match (kind, &value.data) {
+        (_, Data::Null) => zero(kind),
+        (Type::Pointer(inner), _) => return convert(inner, value, place, findings),
+        (Type::Struct(structure), Data::Map(given)) => Data::Map(members(structure, given, place, findings)?),
+        (Type::Slice(item), Data::List(given)) => {
+            let mut items = Vec::with_capacity(given.len());
+            for (index, element) in given.iter().enumerate() {
+                items.push(convert(item, element, &Place::Item(place, index), findings)?);
             }
-            Data::Null => {}
-            _ => {
-                // `save_type_error` cannot be used here, because it needs a `Type` and not a struct.
-                if self.saved_error.is_none() {
-                    self.saved_error = Some(self.type_error(json_type(value), structure.go, value.at));
-                }
+            if items.is_empty() { Data::Null } else { Data::List(items) }
+        }
+        (Type::Map(_, item), Data::Map(given)) => {
+            let mut entries = Map::new();
+            for (key, element) in given {
+                entries.insert(key.clone(), convert(item, element, &Place::Entry(place, key), findings)?);
             }
+            if entries.is_empty() { Data::Null } else { Data::Map(entries) }
         }
-        normalize_fields(structure, &mut members);
-        Ok(Value { at: value.at, key_at: value.key_at, ..Value::from(members) })
-    }
-
-    fn member(&mut self, structure: &'static Struct, key: &str, value: &Value, members: &mut Map) -> Result<(), DecodeError> {
-        let Some(member) = structure.member(key) else {
-            self.save_unknown_field(key, value.key_at);
-            return Ok(());
-        };
-        let (path_length, depth, outer) = (self.path.len(), self.field_stack.len(), self.structure);
-        self.structure = structure.short_name();
-        self.field_stack.extend(member.embedded_in);
-        self.field_stack.push(member.field.json);
-        if !self.path.is_empty() {
-            self.path.push('.');
+        (Type::Scalar(_, Scalar::String) | Type::IntOrString, Data::String(_))
+        | (Type::Scalar(_, Scalar::Bool), Data::Bool(_))
+        | (Type::Scalar(_, Scalar::Int64), Data::Int(_))
+        | (Type::Scalar(_, Scalar::Int32) | Type::IntOrString, Data::Int(-0x8000_0000..0x8000_0000))
+        | (Type::Open, _) => value.data.clone(),
+        (Type::Quantity, _) => leaves::quantity(value)?,
+        (Type::Time, Data::String(text)) => leaves::time(text).map_err(|message| DecodeError { message, position: value.at })?,
+        (Type::Time, _) => return Err(place.wrong_type(value, json_type(value), "string")),
+        (Type::IntOrString, _) => return Err(place.wrong_type(value, &describe(kind, value), "int32")),
+        _ => {
+            findings.first_wrong_type.get_or_insert_with(|| place.wrong_type(value, &describe(kind, value), &kind.go_name()));
+            Data::Null
         }
-        self.path.push_str(key);
-        let decoded = self.value(&member.field.kind, value);
-        self.path.truncate(path_length);
-        self.field_stack.truncate(depth);
-        self.structure = outer;
-        members.insert(key.to_string(), decoded?);
-        Ok(())
-    }
-
-    fn slice(&mut self, kind: &'static Type, item: &'static Type, value: &Value) -> Result<Data, DecodeError> {
-        let Data::List(given) = &value.data else {
-            self.save_type_error(json_type(value), kind, value);
-            return Ok(Data::Null);
-        };
-        let length = self.path.len();
-        let mut items = Vec::with_capacity(given.len());
-        for (i, element) in given.iter().enumerate() {
-            self.path.push_str(&format!("[{i}]"));
-            let decoded = self.value(item, element);
-            self.path.truncate(length);
-            items.push(decoded?);
-        }
-        // Protobuf does not distinguish an empty list from nil.
-        Ok(if items.is_empty() { Data::Null } else { Data::List(items) })
-    }
-
-    fn map(&mut self, kind: &'static Type, item: &'static Type, value: &Value) -> Result<Data, DecodeError> {
-        let Data::Map(given) = &value.data else {
-            self.save_type_error(json_type(value), kind, value);
-            return Ok(Data::Null);
-        };
-        let length = self.path.len();
-        let mut members = Map::new();
-        for (key, element) in given {
-            if length > 0 {
-                self.path.push('.');
-            }
-            self.path.push_str(key);
-            let decoded = self.value(item, element);
-            self.path.truncate(length);
-            members.insert(key.clone(), decoded?);
-        }
-        Ok(if members.is_empty() { Data::Null } else { Data::Map(members) })
-    }
-
-    fn scalar(&mut self, kind: &'static Type, scalar: Scalar, value: &Value) -> Data {
-        let fits = match (&value.data, scalar) {
-            (Data::Null, _) => return zero_scalar(scalar),
-            (Data::String(_), Scalar::String) | (Data::Bool(_), Scalar::Bool) => return value.data.clone(),
-            (Data::Int(number), Scalar::Int32) => i32::try_from(*number).is_ok(),
-            (Data::Int(_), Scalar::Int64) => true,
-            (Data::Float(_), Scalar::Int32 | Scalar::Int64) => false,
-            _ => {
-                self.save_type_error(json_type(value), kind, value);
-                return zero_scalar(scalar);
-            }
-        };
-        if fits {
-            return value.data.clone();
-        }
-        self.save_type_error(&format!("number {}", number_text(value)), kind, value);
-        Data::Int(0)
-    }
+    };
+    Ok(Value { data, at: value.at, key_at: value.key_at })
 }
 
-fn zero_scalar(scalar: Scalar) -> Data {
-    match scalar {
-        Scalar::String => Data::String(String::new()),
-        Scalar::Bool => Data::Bool(false),
-        Scalar::Int32 | Scalar::Int64 => Data::Int(0),
+fn members(structure: &'static Struct, given: &Map, parent: &Place, findings: &mut Findings) -> Result<Map, DecodeError> {
+    let mut members = Map::new();
+    for (name, value) in given {
+        if let Some(member) = structure.member(name) {
+            let place = Place::Member { parent, owner: structure.go, embedded_in: member.embedded_in, name };
+            members.insert(name.clone(), convert(&member.field.kind, value, &place, findings)?);
+        } else if findings.unknown_fields.len() < MAX_STRICT_ERRORS {
+            let path = Place::Entry(parent, name).path();
+            if findings.unknown_fields.iter().all(|earlier| earlier.path != path) {
+                findings.unknown_fields.push(StrictError {
+                    message: format!("unknown field {}", quote(&path)),
+                    path,
+                    position: value.key_at,
+                });
+            }
+        }
+    }
+    normalize_fields(structure, &mut members);
+    Ok(members)
+}
+
+/// Names the JSON type of a value that does not fit. If the field takes other numbers, also shows the number.
+fn describe(kind: &Type, value: &Value) -> String {
+    match (kind, &value.data) {
+        (Type::Scalar(_, Scalar::Int32 | Scalar::Int64) | Type::IntOrString, Data::Int(_) | Data::Float(_)) => {
+            format!("number {}", value.to_json())
+        }
+        _ => json_type(value).to_string(),
     }
 }
 
 /// Returns the JSON of an unset field.
 fn zero(kind: &Type) -> Data {
     match kind {
-        Type::Scalar(_, scalar) => zero_scalar(*scalar),
+        Type::Scalar(_, Scalar::String) => Data::String(String::new()),
+        Type::Scalar(_, Scalar::Bool) => Data::Bool(false),
+        Type::Scalar(_, Scalar::Int32 | Scalar::Int64) | Type::IntOrString => Data::Int(0),
         Type::Struct(structure) => {
             let mut members = Map::new();
             normalize_fields(structure, &mut members);
             Data::Map(members)
         }
         Type::Quantity => Data::String("0".to_string()),
-        Type::IntOrString => Data::Int(0),
         Type::Pointer(_) | Type::Slice(_) | Type::Map(..) | Type::Time | Type::Open => Data::Null,
     }
 }
