@@ -226,6 +226,11 @@ impl<'a> Field<'a> {
         self.value().items().iter().map(|item| item.get(name).map_or("", text)).collect()
     }
 
+    /// Returns whether an item of a list has this text in a member.
+    pub(crate) fn lists(&self, name: &str, wanted: &str) -> bool {
+        self.value().items().iter().any(|item| item.get(name).map_or("", text) == wanted)
+    }
+
     /// Returns the entries of a map of strings, sorted by key. The API server's order is random.
     pub(crate) fn pairs(&self) -> impl Iterator<Item = (&'a str, &'a str)> + use<'a> {
         self.value().as_map().into_iter().flatten().map(|(key, value)| (key.as_str(), text(value)))

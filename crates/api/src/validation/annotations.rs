@@ -91,7 +91,7 @@ fn seccomp(annotation: &Field, report: &mut Report) {
 
 fn app_armor(annotation: &Field, report: &mut Report) {
     let (name, spec) = (&annotation.key()[APP_ARMOR_PREFIX.len()..], annotation.pod().get("spec"));
-    if !spec.select("initContainers|containers|ephemeralContainers").iter().any(|list| list.column("name").contains(&name)) {
+    if !spec.select("initContainers|containers|ephemeralContainers").iter().any(|list| list.lists("name", name)) {
         report.invalid_text(annotation, name, "container not found");
     }
     if !annotation.text().is_empty() && profile(annotation.text()).0.is_empty() {

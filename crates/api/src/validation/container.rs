@@ -205,7 +205,7 @@ const TARGET_PORT: Rule =
 
 /// Returns whether a list of the Pod has a container of this name.
 fn is_listed(name: &Field, list: &str) -> bool {
-    name.up("spec").get(list).column("name").contains(&name.text())
+    name.up("spec").get(list).lists("name", name.text())
 }
 
 /// Init containers run one after another, so they can share ports. The server reports each as the first.
@@ -236,12 +236,15 @@ fn block_volume(name: &Field, report: &mut Report) {
 
 /// Returns whether the container's mounts or devices include a volume.
 fn has_name(name: &Field, list: &str) -> bool {
-    name.up(CONTAINERS).get(list).column("name").contains(&name.text())
+    name.up(CONTAINERS).get(list).lists("name", name.text())
 }
 
 /// Returns whether the container's mounts or devices include a path. Only the last use of each volume counts.
 fn has_path(path: &Field, list: &str, key: &str) -> bool {
     let list = path.up(CONTAINERS).get(list);
+    if !list.lists(key, path.text()) {
+        return false;
+    }
     let (names, paths) = (list.column("name"), list.column(key));
     (0..paths.len()).any(|i| paths[i] == path.text() && !names[i + 1..].contains(&names[i]))
 }
