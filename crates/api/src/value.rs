@@ -106,7 +106,7 @@ impl Value {
     }
 
     pub fn is_null(&self) -> bool {
-        self.data == Data::Null
+        matches!(self.data, Data::Null)
     }
 
     pub fn as_map(&self) -> Option<&Map> {

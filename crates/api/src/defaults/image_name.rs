@@ -16,11 +16,6 @@ fn is_path_component(text: &str) -> bool {
     separators.into_iter().all(|separator| matches!(separator, "." | "_" | "__") || separator.chars().all(|c| c == '-'))
 }
 
-fn is_domain_component(text: &str) -> bool {
-    let inner = text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-    inner && !text.is_empty() && !text.starts_with('-') && !text.ends_with('-')
-}
-
 fn is_domain_and_port(text: &str) -> bool {
     let is_port = |port: &str| !port.is_empty() && port.bytes().all(|b| b.is_ascii_digit());
     if let Some(rest) = text.strip_prefix('[') {
@@ -29,7 +24,7 @@ fn is_domain_and_port(text: &str) -> bool {
         return is_address && (port.is_empty() || port.strip_prefix(':').is_some_and(is_port));
     }
     let (host, port) = text.split_once(':').map_or((text, None), |(host, port)| (host, Some(port)));
-    port.is_none_or(is_port) && host.split('.').all(is_domain_component)
+    port.is_none_or(is_port) && host.split('.').all(|label| crate::names::is_word(label, "-"))
 }
 
 fn is_tag(text: &str) -> bool {
@@ -38,61 +33,35 @@ fn is_tag(text: &str) -> bool {
 
 /// Accepts the algorithms that Kubernetes supports.
 fn is_digest(text: &str) -> bool {
-    let Some((algorithm, encoded)) = text.split_once(':') else { return false };
-    let length = match algorithm {
-        "sha256" => 64,
-        "sha384" => 96,
-        "sha512" => 128,
-        _ => return false,
-    };
-    encoded.len() == length && encoded.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
+    let algorithms = [("sha256:", 64), ("sha384:", 96), ("sha512:", 128)];
+    algorithms.iter().any(|(prefix, length)| text.strip_prefix(prefix).is_some_and(|hash| is_hexadecimal(hash, *length)))
 }
 
-/// Splits an image name into registry and repository: `nginx` becomes `docker.io` and `library/nginx`. Models
-/// `splitDockerDomain`.
-fn split_docker_domain(name: &str) -> (String, String) {
-    const DOCKER: &str = "docker.io";
-    let (domain, rest) = match name.split_once('/') {
-        None => (DOCKER, name),
-        Some(("index.docker.io", rest)) => (DOCKER, rest),
-        Some((first, rest)) if first == "localhost" || first.contains(['.', ':']) || first.to_lowercase() != first => (first, rest),
-        Some(_) => (DOCKER, name),
-    };
-    let library = if domain == DOCKER && !rest.contains('/') { "library/" } else { "" };
-    (domain.to_string(), format!("{library}{rest}"))
+fn is_hexadecimal(text: &str, length: usize) -> bool {
+    text.len() == length && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
 }
 
-/// Returns the tag of an image name, or `latest` if it has neither tag nor digest. `None` if it has only a digest or is
-/// invalid.
-pub(super) fn tag(image: &str) -> Option<String> {
-    let is_identifier = image.len() == 64 && image.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
-    if is_identifier {
-        return None;
-    }
-    let (domain, remainder) = split_docker_domain(image);
-    let remote = remainder.split(':').next().unwrap_or_default();
-    if remote.to_lowercase() != remote {
-        return None;
-    }
-    let full_name = format!("{domain}/{remainder}");
-    let (rest, digest) = full_name.split_once('@').map_or((full_name.as_str(), None), |(rest, digest)| (rest, Some(digest)));
-    let last_part = rest.rfind('/').map_or(0, |slash| slash + 1);
-    let (name, tag) = match rest[last_part..].find(':') {
-        Some(colon) => (&rest[..last_part + colon], Some(&rest[last_part + colon + 1..])),
-        None => (rest, None),
+/// Returns whether a text is a repository, with or without a registry in front.
+///
+/// The repository may have 255 bytes. On Docker Hub, a name without a slash counts with the implied `library/`.
+fn is_name(name: &str) -> bool {
+    let looks_like_host = |first: &str| first == "localhost" || first.contains(|c: char| matches!(c, '.' | ':' | 'A'..='Z'));
+    let with_registry = name.split_once('/').filter(|(first, _)| looks_like_host(first) && is_domain_and_port(first));
+    let (registry, repository) = with_registry.unwrap_or(("docker.io", name));
+    let implied = if matches!(registry, "docker.io" | "index.docker.io") && !repository.contains('/') { "library/" } else { "" };
+    implied.len() + repository.len() <= 255 && repository.split('/').all(is_path_component)
+}
+
+/// Returns the tag of `name[:tag][@digest]`, or `latest` if it has neither tag nor digest. `None` if it has only a
+/// digest or is invalid.
+pub(super) fn tag(image: &str) -> Option<&str> {
+    let (tagged, digest) = image.split_once('@').map_or((image, None), |(tagged, digest)| (tagged, Some(digest)));
+    let (name, tag) = match tagged.rsplit_once(':') {
+        Some((name, tag)) if !tag.contains('/') => (name, tag),
+        _ => (tagged, if digest.is_none() { "latest" } else { "" }),
     };
-    let (first, path) = name.split_once('/')?;
-    let first_is_path = !is_domain_and_port(first);
-    let path_length = if first_is_path { name.len() } else { path.len() };
-    let is_valid = (!first_is_path || is_path_component(first)) && path.split('/').all(is_path_component) && path_length <= 255;
-    if !is_valid || !tag.is_none_or(is_tag) || !digest.is_none_or(is_digest) {
-        return None;
-    }
-    match (tag, digest) {
-        (Some(tag), _) => Some(tag.to_string()),
-        (None, Some(_)) => None,
-        (None, None) => Some("latest".to_string()),
-    }
+    // A text of 64 hexadecimal digits is the ID of an image, not a name.
+    (is_name(name) && is_tag(tag) && digest.is_none_or(is_digest) && !is_hexadecimal(image, 64)).then_some(tag)
 }
 
 #[cfg(test)]
@@ -117,7 +86,7 @@ mod tests {
             ("a__b---c.d", Some("latest")),
             (&digest, None),
         ] {
-            assert_eq!(tag(image).as_deref(), expected, "{image}");
+            assert_eq!(tag(image), expected, "{image}");
         }
     }
 }

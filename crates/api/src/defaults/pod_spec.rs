@@ -66,7 +66,7 @@ pub(super) fn service_account(spec: &mut Value) {
 /// others.
 pub(super) fn default_pull_policy(value: &mut Value, image_key: &str, policy_key: &str) {
     let image = value.get(image_key).and_then(Value::as_str).unwrap_or_default();
-    let latest = image_name::tag(image).as_deref() == Some("latest");
+    let latest = image_name::tag(image) == Some("latest");
     set_default(value, policy_key, if latest { "Always" } else { "IfNotPresent" });
 }
 
