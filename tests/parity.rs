@@ -2,7 +2,7 @@
 #![allow(clippy::print_stdout, reason = "the tests report how many lines agree")]
 
 use crate::files;
-use rollscope_conformance::{Report, compare_trace, compare_vectors};
+use rollscope_conformance::{Report, compare_pods, compare_trace, compare_vectors};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -41,8 +41,12 @@ fn assert_traces_agree(folder: &str) {
     let mut total = Report::default();
     let mut differing = Vec::new();
     for path in files::with_extension(&format!("tests/conformance/{folder}"), "yaml") {
-        let (name, recorded) = (files::stem(&path), files::read(&path.with_extension("trace.jsonl")));
-        let report = compare_trace(&name, &files::read(&path), &recorded).unwrap_or_else(|error| panic!("{}:{error}", path.display()));
+        let (name, scenario) = (files::stem(&path), files::read(&path));
+        let report = match folder {
+            "kubelet" => compare_pods(&name, &scenario, &files::read(&path.with_extension("pod.jsonl"))),
+            _ => compare_trace(&name, &scenario, &files::read(&path.with_extension("trace.jsonl"))),
+        };
+        let report = report.unwrap_or_else(|error| panic!("{}:{error}", path.display()));
         total.add(&report);
         if !report.agrees() {
             differing.push(name);
@@ -61,6 +65,21 @@ fn traces_of_rollouts_agree() {
 #[test]
 fn traces_with_failures_agree() {
     assert_traces_agree("scenarios-faults");
+}
+
+#[test]
+fn recordings_of_the_kubelet_agree() {
+    assert_traces_agree("kubelet");
+}
+
+#[test]
+fn a_kubelet_that_is_late_or_wrong_is_noticed() {
+    let [scenario, recorded] =
+        ["yaml", "pod.jsonl"].map(|end| files::read(&files::root().join(format!("tests/conformance/kubelet/sidecar-startup.{end}"))));
+    for (right, wrong) in [("ready: 12s", "ready: 18s"), ("completes: 4s", "crash: 4s"), ("image: app:1", "image: app:2")] {
+        let report = compare_pods("changed", &scenario.replace(right, wrong), &recorded).expect("the scenario is valid");
+        assert!(!report.agrees(), "{wrong}");
+    }
 }
 
 /// Covers hundreds of valid and invalid commands.

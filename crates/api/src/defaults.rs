@@ -9,6 +9,8 @@ mod pod;
 mod pod_spec;
 mod volumes;
 
+pub use image_name::image_name_error;
+
 use crate::value::{Data, Map, Value};
 
 /// The namespace of kubectl's default context.

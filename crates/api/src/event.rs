@@ -16,6 +16,8 @@ pub struct InvolvedObject {
     pub api_version: EcoString,
     /// The object's version when the Event was first recorded; 0 if unknown.
     pub resource_version: u64,
+    /// The container, such as `spec.containers{web}`. Empty if the Event is about the whole object.
+    pub field_path: EcoString,
 }
 
 /// An Event as `record.EventRecorder` creates it. Models `v1.Event`.
@@ -34,6 +36,11 @@ pub struct Event {
     pub last_timestamp: Time,
     /// Number of times that the same Event was recorded.
     pub count: i32,
+    /// The node of the kubelet that recorded the Event, or empty.
+    pub host: EcoString,
+    /// The microseconds of both timestamps, if the Event was recorded through events.k8s.io, as the scheduler's are. Such an Event is sent
+    /// with `eventTime` and `series` in place of timestamps and count.
+    pub microseconds: Option<[u32; 2]>,
 }
 
 impl Event {
@@ -43,6 +50,7 @@ impl Event {
         let mut involved = Map::new();
         let members = [
             ("apiVersion", self.involved_object.api_version.clone()),
+            ("fieldPath", self.involved_object.field_path.clone()),
             ("kind", self.involved_object.kind.into()),
             ("name", self.involved_object.name.clone()),
             ("namespace", self.involved_object.namespace.clone()),
@@ -54,21 +62,45 @@ impl Event {
         if self.involved_object.resource_version != 0 {
             involved.insert("resourceVersion".to_string(), Value::from(self.involved_object.resource_version.to_string()));
         }
-        Value::map([
+        let mut event = Value::map([
             ("apiVersion", text("v1")),
-            ("count", Value::from(self.count)),
             ("eventTime", Value::null()),
-            ("firstTimestamp", Value::from(self.first_timestamp.to_string())),
+            ("firstTimestamp", Value::null()),
             ("involvedObject", Value::from(involved)),
             ("kind", text("Event")),
-            ("lastTimestamp", Value::from(self.last_timestamp.to_string())),
+            ("lastTimestamp", Value::null()),
             ("message", text(&self.message)),
             ("metadata", self.metadata.to_value()),
             ("reason", text(self.reason)),
             ("reportingComponent", text(self.source)),
-            ("reportingInstance", text("")),
-            ("source", Value::map([("component", text(self.source))])),
+            ("reportingInstance", text(&self.host)),
+            ("source", Value::map([])),
             ("type", text(self.kind)),
-        ])
+        ]);
+        match self.microseconds {
+            None => self.add_counted_times(&mut event),
+            Some(microseconds) => self.add_series(&mut event, microseconds),
+        }
+        event
+    }
+
+    fn add_counted_times(&self, event: &mut Value) {
+        event.set("count", Value::from(self.count));
+        event.set("firstTimestamp", Value::from(self.first_timestamp.to_string()));
+        event.set("lastTimestamp", Value::from(self.last_timestamp.to_string()));
+        event.entry("source").set("component", Value::from(self.source));
+        if !self.host.is_empty() {
+            event.entry("source").set("host", Value::from(self.host.as_str()));
+        }
+    }
+
+    fn add_series(&self, event: &mut Value, [first, last]: [u32; 2]) {
+        event.set("action", Value::from(if self.reason == "Scheduled" { "Binding" } else { "Scheduling" }));
+        event.set("eventTime", Value::from(self.first_timestamp.with_microseconds(first)));
+        event.set("reportingInstance", Value::from(format!("{}-control-plane", self.source)));
+        if self.count > 1 {
+            let last = Value::from(self.last_timestamp.with_microseconds(last));
+            event.set("series", Value::map([("count", Value::from(self.count)), ("lastObservedTime", last)]));
+        }
     }
 }

@@ -1,10 +1,16 @@
-//! Nodes (`k8s.io/api/core/v1`), reduced to readiness, taints and cordoning.
+//! Nodes (`k8s.io/api/core/v1`), reduced to readiness, taints, cordoning and capacity.
 
 use crate::meta::ObjectMeta;
 use crate::pod::PodSpec;
+use crate::quantity::Quantity;
 use crate::time::Time;
 use crate::value::Value;
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Quantities by the name of their resource.
+pub type ResourceList = BTreeMap<String, Quantity>;
 
 /// Keeps Pods off a node, or evicts them. Models `v1.Taint`.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +39,7 @@ pub struct NodeCondition {
     pub message: String,
 }
 
-/// Models `v1.Node`, without addresses, capacity and images.
+/// Models `v1.Node`, without addresses and images.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Node {
     pub metadata: ObjectMeta,
@@ -41,6 +47,8 @@ pub struct Node {
     pub unschedulable: bool,
     pub taints: Vec<Taint>,
     pub conditions: Vec<NodeCondition>,
+    /// All of it is allocatable. Empty if the cluster does not describe its nodes.
+    pub capacity: Rc<ResourceList>,
 }
 
 /// The key of the NoSchedule taint that a cordoned node gets.
@@ -69,6 +77,7 @@ impl Node {
             unschedulable: value.at_path(&["spec", "unschedulable"]).and_then(Value::as_bool).unwrap_or(false),
             taints: value.at_path(&["spec", "taints"]).map(Value::items).unwrap_or_default().iter().map(taint).collect(),
             conditions: old.map(|node| node.conditions.clone()).unwrap_or_default(),
+            capacity: old.map(|node| node.capacity.clone()).unwrap_or_default(),
         }
     }
 
@@ -94,6 +103,11 @@ impl Node {
             ("daemonEndpoints", Value::map([("kubeletEndpoint", Value::map([("Port", Value::from(0))]))])),
             ("nodeInfo", info),
         ]);
+        for (name, amount) in &*self.capacity {
+            for key in ["capacity", "allocatable"] {
+                status.entry(key).set(name, Value::from(amount.canonical()));
+            }
+        }
         if !self.conditions.is_empty() {
             status.set("conditions", Value::from(self.conditions.iter().map(NodeCondition::to_value).collect::<Vec<_>>()));
         }
@@ -116,7 +130,7 @@ impl Taint {
     /// Returns the first toleration of a Pod that matches this taint. An empty key or effect matches any.
     pub fn toleration_in<'a>(&self, spec: &'a PodSpec) -> Option<&'a Value> {
         spec.tolerations().iter().find(|toleration| {
-            let text = |key: &str| toleration.get(key).and_then(Value::as_str).unwrap_or_default();
+            let text = |key: &str| toleration.text(key);
             ["", &self.effect].contains(&text("effect"))
                 && ["", &self.key].contains(&text("key"))
                 && (text("operator") == "Exists" || text("value") == self.value)

@@ -8,6 +8,7 @@ use crate::qos::qos_class;
 use crate::time::Time;
 use crate::value::{Map, Value};
 use ecow::{EcoString, EcoVec};
+use std::net::Ipv4Addr;
 use std::rc::Rc;
 
 /// Models the part of `Container` that controllers and nodes use.
@@ -53,7 +54,7 @@ impl PodSpec {
     }
 
     pub fn tolerations(&self) -> &[Value] {
-        self.value.get("tolerations").map(Value::items).unwrap_or_default()
+        self.value.list("tolerations")
     }
 
     /// Returns the grace period for deletions that do not set one; 30 by default.
@@ -164,7 +165,7 @@ pub struct ContainerStatus {
     pub restart_count: i32,
 }
 
-/// Models `PodStatus`, without addresses.
+/// Models `PodStatus`, without the address of the node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PodStatus {
     /// The generation that the kubelet has processed, or 0.
@@ -176,6 +177,10 @@ pub struct PodStatus {
     pub start_time: Option<Time>,
     /// One for each container; empty until the kubelet accepts the Pod.
     pub container_statuses: EcoVec<ContainerStatus>,
+    /// Only the detailed kubelet runs init containers.
+    pub init_container_statuses: EcoVec<ContainerStatus>,
+    /// Only the detailed kubelet gives Pods an address.
+    pub ip: Option<Ipv4Addr>,
 }
 
 impl PodStatus {
@@ -197,7 +202,7 @@ pub struct Pod {
 impl PodStatus {
     /// Drops fractions of seconds, which get lost when a client reads the status and writes it back.
     pub fn round_times(&mut self) {
-        for status in self.container_statuses.make_mut() {
+        for status in self.container_statuses.make_mut().iter_mut().chain(self.init_container_statuses.make_mut()) {
             if let Some(ended) = &mut status.last_termination {
                 ended.finished_nanos = 0;
             }
@@ -223,7 +228,12 @@ impl Pod {
 
     /// Returns whether the Pod is neither finished nor being deleted. Models `IsPodActive`.
     pub fn is_active(&self) -> bool {
-        !matches!(self.status.phase, PodPhase::Succeeded | PodPhase::Failed) && self.metadata.deletion_timestamp.is_none()
+        !self.has_ended() && self.metadata.deletion_timestamp.is_none()
+    }
+
+    /// Returns whether all containers have ended for good.
+    pub fn has_ended(&self) -> bool {
+        matches!(self.status.phase, PodPhase::Succeeded | PodPhase::Failed)
     }
 
     /// Returns whether no regular container is waiting or has ended.
@@ -273,8 +283,14 @@ impl PodStatus {
         if let Some(time) = self.start_time {
             put("startTime", Value::from(time.to_string()));
         }
-        if !self.container_statuses.is_empty() {
-            put("containerStatuses", Value::from(self.container_statuses.iter().map(ContainerStatus::to_value).collect::<Vec<_>>()));
+        for (key, statuses) in [("containerStatuses", &self.container_statuses), ("initContainerStatuses", &self.init_container_statuses)] {
+            if !statuses.is_empty() {
+                put(key, Value::from(statuses.iter().map(ContainerStatus::to_value).collect::<Vec<_>>()));
+            }
+        }
+        if let Some(ip) = self.ip {
+            put("podIP", Value::from(ip.to_string()));
+            put("podIPs", Value::from(vec![Value::map([("ip", Value::from(ip.to_string()))])]));
         }
         put("qosClass", Value::from(qos_class));
         Value::from(map)

@@ -10,6 +10,11 @@ pub struct Time(pub i64);
 pub const ZERO: Time = Time(946_684_800);
 
 impl Time {
+    /// Formats a `metav1.MicroTime`: RFC 3339 with six decimals.
+    pub fn with_microseconds(self, microseconds: u32) -> String {
+        format!("{}.{microseconds:06}Z", self.to_string().trim_end_matches('Z'))
+    }
+
     /// Returns the seconds since the start of virtual time.
     pub fn since_zero(self) -> i64 {
         self.0 - ZERO.0

@@ -131,6 +131,16 @@ impl Value {
         }
     }
 
+    /// Returns the items of a member, or none if it is missing.
+    pub fn list(&self, key: &str) -> &[Value] {
+        self.get(key).map(Value::items).unwrap_or_default()
+    }
+
+    /// Returns the text of a member, or an empty one if it is missing.
+    pub fn text(&self, key: &str) -> &str {
+        self.get(key).and_then(Value::as_str).unwrap_or_default()
+    }
+
     pub fn as_str(&self) -> Option<&str> {
         match &self.data {
             Data::String(text) => Some(text),

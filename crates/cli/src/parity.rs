@@ -1,11 +1,12 @@
 //! `rollscope parity`: compares the engine with data that was recorded from Kubernetes' own code.
 
 use crate::input::{print, read};
-use rollscope_conformance::{Report, Tally, compare_trace, compare_vectors};
+use rollscope_conformance::{Report, Tally, compare_pods, compare_trace, compare_vectors};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const TRACE_SUFFIX: &str = ".trace.jsonl";
+const PODS_SUFFIX: &str = ".pod.jsonl";
 const VECTORS_SUFFIX: &str = ".jsonl";
 const SCENARIO_SUFFIX: &str = ".yaml";
 
@@ -47,7 +48,10 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     if !std::fs::metadata(path).map_err(fail)?.is_dir() {
         let name = path.to_string_lossy();
         // The user may name a trace instead of its scenario.
-        let scenario = name.strip_suffix(TRACE_SUFFIX).map(|stem| PathBuf::from(format!("{stem}{SCENARIO_SUFFIX}")));
+        let scenario = name
+            .strip_suffix(TRACE_SUFFIX)
+            .or(name.strip_suffix(PODS_SUFFIX))
+            .map(|stem| PathBuf::from(format!("{stem}{SCENARIO_SUFFIX}")));
         files.push(scenario.unwrap_or_else(|| path.to_path_buf()));
         return Ok(());
     }
@@ -56,8 +60,9 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     entries.sort();
     for entry in entries {
         let name = entry.to_string_lossy().to_string();
-        let has_vectors = name.ends_with(VECTORS_SUFFIX) && !name.ends_with(TRACE_SUFFIX);
-        let is_scenario = name.ends_with(SCENARIO_SUFFIX) && trace_of(&entry).exists();
+        let has_vectors = name.ends_with(VECTORS_SUFFIX) && !name.ends_with(TRACE_SUFFIX) && !name.ends_with(PODS_SUFFIX);
+        let is_scenario =
+            name.ends_with(SCENARIO_SUFFIX) && [TRACE_SUFFIX, PODS_SUFFIX].iter().any(|suffix| beside(&entry, suffix).exists());
         if entry.is_dir() || has_vectors || is_scenario {
             collect(&entry, files)?;
         }
@@ -65,9 +70,9 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     Ok(())
 }
 
-fn trace_of(scenario: &Path) -> PathBuf {
+fn beside(scenario: &Path, suffix: &str) -> PathBuf {
     let name = scenario.to_string_lossy();
-    PathBuf::from(format!("{}{TRACE_SUFFIX}", name.strip_suffix(SCENARIO_SUFFIX).unwrap_or(&name)))
+    PathBuf::from(format!("{}{suffix}", name.strip_suffix(SCENARIO_SUFFIX).unwrap_or(&name)))
 }
 
 /// Compares one file. Returns `None` for test vectors that are about other releases of Kubernetes.
@@ -77,8 +82,11 @@ fn compare(file: &Path) -> Result<Option<Report>, String> {
     if !name.ends_with(SCENARIO_SUFFIX) {
         return Ok(compare_vectors(&name, &text));
     }
-    let recorded = read(&trace_of(file))?;
-    compare_trace(&name, &text, &recorded).map(Some).map_err(|error| format!("{}:{error}", file.display()))
+    let report = match beside(file, PODS_SUFFIX) {
+        pods if pods.exists() => compare_pods(&name, &text, &read(&pods)?),
+        _ => compare_trace(&name, &text, &read(&beside(file, TRACE_SUFFIX))?),
+    };
+    report.map(Some).map_err(|error| format!("{}:{error}", file.display()))
 }
 
 #[derive(Default)]

@@ -14,15 +14,20 @@ use std::rc::Rc;
 pub enum Resource {
     ConfigMaps,
     Events,
+    LimitRanges,
     Namespaces,
     Nodes,
+    PersistentVolumeClaims,
     Pods,
     ResourceQuotas,
+    Secrets,
+    ServiceAccounts,
     Services,
     Deployments,
     ReplicaSets,
     HorizontalPodAutoscalers,
     Leases,
+    PriorityClasses,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,18 +53,22 @@ const fn info(
     singular: &'static str,
     short_names: &'static [&'static str],
 ) -> ResourceInfo {
-    let namespaced = !matches!(resource, Resource::Namespaces | Resource::Nodes);
+    let namespaced = !matches!(resource, Resource::Namespaces | Resource::Nodes | Resource::PriorityClasses);
     ResourceInfo { resource, group, version, kind, plural, singular, short_names, namespaced }
 }
 
 /// In the order of [`Resource`].
-pub const RESOURCES: [ResourceInfo; 11] = [
+pub const RESOURCES: [ResourceInfo; 16] = [
     info(Resource::ConfigMaps, "", "v1", "ConfigMap", "configmaps", "configmap", &["cm"]),
     info(Resource::Events, "", "v1", "Event", "events", "event", &["ev"]),
+    info(Resource::LimitRanges, "", "v1", "LimitRange", "limitranges", "limitrange", &["limits"]),
     info(Resource::Namespaces, "", "v1", "Namespace", "namespaces", "namespace", &["ns"]),
     info(Resource::Nodes, "", "v1", "Node", "nodes", "node", &["no"]),
+    info(Resource::PersistentVolumeClaims, "", "v1", "PersistentVolumeClaim", "persistentvolumeclaims", "persistentvolumeclaim", &["pvc"]),
     info(Resource::Pods, "", "v1", "Pod", "pods", "pod", &["po"]),
     info(Resource::ResourceQuotas, "", "v1", "ResourceQuota", "resourcequotas", "resourcequota", &["quota"]),
+    info(Resource::Secrets, "", "v1", "Secret", "secrets", "secret", &[]),
+    info(Resource::ServiceAccounts, "", "v1", "ServiceAccount", "serviceaccounts", "serviceaccount", &["sa"]),
     info(Resource::Services, "", "v1", "Service", "services", "service", &["svc"]),
     info(Resource::Deployments, "apps", "v1", "Deployment", "deployments", "deployment", &["deploy"]),
     info(Resource::ReplicaSets, "apps", "v1", "ReplicaSet", "replicasets", "replicaset", &["rs"]),
@@ -73,6 +82,7 @@ pub const RESOURCES: [ResourceInfo; 11] = [
         &["hpa"],
     ),
     info(Resource::Leases, "coordination.k8s.io", "v1", "Lease", "leases", "lease", &[]),
+    info(Resource::PriorityClasses, "scheduling.k8s.io", "v1", "PriorityClass", "priorityclasses", "priorityclass", &["pc"]),
 ];
 
 impl Resource {
@@ -168,6 +178,11 @@ impl Object {
             Object::ReplicaSet(object) => Some(object.spec.replicas),
             _ => None,
         }
+    }
+
+    /// Returns all fields but `metadata` of an object that is only stored.
+    pub fn as_unstructured(&self) -> Option<&Value> {
+        if let Object::Unstructured(object) = self { Some(&object.value) } else { None }
     }
 
     pub fn as_pod(&self) -> Option<&Rc<Pod>> {

@@ -13,6 +13,8 @@ pub struct SimTime(pub u64);
 
 impl SimTime {
     pub const START: SimTime = SimTime(0);
+    /// Sums of times stop here.
+    pub const NEVER: SimTime = SimTime(u64::MAX);
 
     pub fn from_millis(milliseconds: u64) -> SimTime {
         SimTime(milliseconds * 1_000_000)
@@ -36,11 +38,6 @@ impl SimTime {
     /// Converts to an API timestamp, which has whole seconds.
     pub fn api(self) -> Time {
         Time(ZERO.0 + self.seconds() as i64)
-    }
-
-    /// Formats a `metav1.MicroTime`: RFC 3339 with six decimals.
-    pub(crate) fn micro_time(self) -> String {
-        format!("{}.{:06}Z", self.api().to_string().trim_end_matches('Z'), self.nanos() / 1_000)
     }
 
     /// Converts from an API timestamp. Times before the start become the start.

@@ -10,6 +10,8 @@ use crate::time::SimTime;
 pub enum StepKind {
     /// Delayed changes were delivered to a controller.
     Delivery,
+    /// The scheduler tried Pods again that had waited for long, or counted their Events.
+    Scheduler,
     /// Containers started, became ready or ended, or Pods were removed.
     NodeEvents,
     GarbageCollection,

@@ -1,6 +1,7 @@
 //! Compares the engine with data that was recorded from Kubernetes' own code.
 //!
-//! `traces.rs` runs scenarios and compares their traces. `vectors.rs` compares test vectors, each of which is a line with an input
+//! `traces.rs` runs scenarios and compares their traces, and `pods.rs` compares them with recordings of the kubelet.
+//! `vectors.rs` compares test vectors, each of which is a line with an input
 //! and the recorded results; the other modules recompute the results with the functions that the page and the commands use.
 
 mod apply;
@@ -9,12 +10,14 @@ mod compare;
 mod controllers;
 mod json;
 mod manifests;
+mod pods;
 mod rules;
 mod scaling;
 mod ties;
 mod traces;
 mod vectors;
 
+pub use pods::compare_pods;
 pub use traces::compare_trace;
 pub use vectors::compare_vectors;
 

@@ -51,3 +51,4 @@ pub use duration::human_duration;
 pub use process::{EditRequest, Line, Process};
 pub use resources::as_recorded;
 pub use shell_words::{arguments, split_words};
+pub use tables::PodColumns;

@@ -7,7 +7,7 @@ use crate::command::{Command, ScenarioInjection};
 use crate::experiment::Experiment;
 use crate::images::START;
 use crate::manifest::Manifest;
-use crate::scenario::{behaviour_text, parse_injection, quoted};
+use crate::scenario::{image_text, parse_injection, quoted};
 use rollscope_api::labels::{Selector, label_selector_as_selector};
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::replica_sets::POD_TEMPLATE_HASH;
@@ -268,7 +268,7 @@ fn pod_action(failure: PodFailure) -> &'static str {
 }
 
 fn inject_image(image: &str, behaviour: &ImageBehaviour) -> Command {
-    injection(&format!("{{\"image\":{},\"becomes\":{},\"also\":\"starting\"}}", quoted(image), behaviour_text(behaviour)))
+    injection(&format!("{{\"image\":{},\"becomes\":{},\"also\":\"starting\"}}", quoted(image), image_text(behaviour)))
 }
 
 fn inject_pods(pods: &ChosenPods, action: &str) -> Command {

@@ -6,7 +6,7 @@ use crate::command::Command;
 use crate::experiment::Experiment;
 use crate::failures::known_behaviour;
 use crate::manifest::{Manifest, ManifestContainer, ProbeKind};
-use crate::scenario::{behaviour_text, parse_injection, quoted};
+use crate::scenario::{image_text, parse_injection, quoted};
 use rollscope_cluster::injection::Injection;
 use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_kubectl::{arguments, command_first};
@@ -177,7 +177,7 @@ pub fn image_that_starts(from: Duration, to: Duration, terminate: Duration) -> I
 
 /// Returns the command that changes how the containers of an image behave.
 pub(crate) fn injection(image: &str, behaviour: &ImageBehaviour) -> Command {
-    let text = format!("{{\"image\":{},\"becomes\":{}}}", quoted(image), behaviour_text(behaviour));
+    let text = format!("{{\"image\":{},\"becomes\":{}}}", quoted(image), image_text(behaviour));
     Command::Inject(parse_injection(&text).expect("the text has the scenario format"))
 }
 

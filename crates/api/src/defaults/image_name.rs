@@ -1,6 +1,6 @@
-//! Finds the tag of an image name.
+//! Checks an image name and finds its tag.
 //!
-//! Models `parsers.ParseImageName` and github.com/distribution/reference. Leaves out the reasons why a name is invalid.
+//! Models `parsers.ParseImageName` and github.com/distribution/reference.
 
 fn is_word(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
@@ -45,23 +45,45 @@ fn is_hexadecimal(text: &str, length: usize) -> bool {
 ///
 /// The repository may have 255 bytes. On Docker Hub, a name without a slash counts with the implied `library/`.
 fn is_name(name: &str) -> bool {
+    let (implied, repository) = repository(name);
+    implied.len() + repository.len() <= 255 && repository.split('/').all(is_path_component)
+}
+
+/// Returns the implied prefix, and the name without its registry.
+fn repository(name: &str) -> (&str, &str) {
     let looks_like_host = |first: &str| first == "localhost" || first.contains(|c: char| matches!(c, '.' | ':' | 'A'..='Z'));
     let with_registry = name.split_once('/').filter(|(first, _)| looks_like_host(first) && is_domain_and_port(first));
     let (registry, repository) = with_registry.unwrap_or(("docker.io", name));
     let implied = if matches!(registry, "docker.io" | "index.docker.io") && !repository.contains('/') { "library/" } else { "" };
-    implied.len() + repository.len() <= 255 && repository.split('/').all(is_path_component)
+    (implied, repository)
 }
 
 /// Returns the tag of `name[:tag][@digest]`, or `latest` if it has neither tag nor digest. `None` if it has only a
 /// digest or is invalid.
 pub(super) fn tag(image: &str) -> Option<&str> {
-    let (tagged, digest) = image.split_once('@').map_or((image, None), |(tagged, digest)| (tagged, Some(digest)));
-    let (name, tag) = match tagged.rsplit_once(':') {
-        Some((name, tag)) if !tag.contains('/') => (name, tag),
-        _ => (tagged, if digest.is_none() { "latest" } else { "" }),
-    };
+    let (_, tag, digest) = split(image);
+    tag.or(digest.is_none().then_some("latest")).filter(|_| image_name_error(image).is_none())
+}
+
+/// Returns why a kubelet cannot parse an image name, if it cannot.
+pub fn image_name_error(image: &str) -> Option<String> {
+    let (name, tag, digest) = split(image);
     // A text of 64 hexadecimal digits is the ID of an image, not a name.
-    (is_name(name) && is_tag(tag) && digest.is_none_or(is_digest) && !is_hexadecimal(image, 64)).then_some(tag)
+    if is_name(name) && tag.is_none_or(is_tag) && digest.is_none_or(is_digest) && !is_hexadecimal(image, 64) {
+        return None;
+    }
+    let (implied, repository) = repository(name);
+    Some(match repository.contains(char::is_uppercase) {
+        true => format!("invalid reference format: repository name ({implied}{repository}) must be lowercase"),
+        false => "invalid reference format".to_string(),
+    })
+}
+
+/// Returns name, tag and digest.
+fn split(image: &str) -> (&str, Option<&str>, Option<&str>) {
+    let (tagged, digest) = image.split_once('@').map_or((image, None), |(tagged, digest)| (tagged, Some(digest)));
+    let (name, tag) = tagged.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unzip();
+    (name.unwrap_or(tagged), tag, digest)
 }
 
 #[cfg(test)]

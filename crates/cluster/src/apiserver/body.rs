@@ -42,8 +42,13 @@ pub(super) fn decode(resource: Resource, namespace: &str, body: &Value) -> Resul
         WrongKind::Kind(why) => wrong_kind(&why),
         WrongKind::Version(why) => ApiError::bad_request(why),
     })?;
-    // Only the amounts of a ResourceQuota are decoded with the defaults.
-    complete(resource, namespace, decoded.value, body).map_err(|why| wrong("spec.hard", &why, validation::position(body, "spec.hard")))
+    // Amounts and the values of a Secret are only decoded with the defaults.
+    let field = match resource {
+        Resource::Secrets => "data",
+        Resource::LimitRanges => "spec.limits",
+        _ => "spec.hard",
+    };
+    complete(resource, namespace, decoded.value, body).map_err(|why| wrong(field, &why, validation::position(body, field)))
 }
 
 /// Returns whether the kind exists in that version.

@@ -8,7 +8,7 @@ use super::request::{DeleteOptions, Propagation};
 use crate::object::{Object, Resource};
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::ObjectMeta;
-use rollscope_api::pod::{Pod, PodPhase};
+use rollscope_api::pod::Pod;
 use rollscope_api::time::Time;
 
 /// Makes the garbage collector delete dependents first. Models `FinalizerDeleteDependents`.
@@ -123,8 +123,7 @@ fn before_delete(object: &mut Object, grace: Option<i64>, now: Time) -> BeforeDe
 
 /// Returns the grace period of a Pod in seconds: 0 if it is unbound or has ended. Models `podStrategy.CheckGracefulDelete`.
 fn check_graceful_delete(pod: &Pod, grace: Option<i64>) -> i64 {
-    let ended = matches!(pod.status.phase, PodPhase::Succeeded | PodPhase::Failed);
-    if pod.node_name.is_empty() || ended {
+    if pod.node_name.is_empty() || pod.has_ended() {
         return 0;
     }
     match grace.unwrap_or_else(|| pod.spec.termination_grace_period_seconds()) {

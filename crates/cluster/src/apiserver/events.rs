@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 /// The Events that a recorder has recorded, as pairs of hash and key.
 #[derive(Clone, Debug, Default)]
-pub(super) struct EventMemory {
+pub(crate) struct EventMemory {
     recorded: BTreeSet<(u64, Key)>,
 }
 
@@ -30,6 +30,10 @@ pub(super) struct NewEvent {
     kind: &'static str,
     reason: &'static str,
     message: EcoString,
+    /// The node, for the Events of a kubelet.
+    pub(super) host: EcoString,
+    /// How often it occurred since it was last recorded.
+    pub(super) count: i32,
 }
 
 impl NewEvent {
@@ -38,13 +42,14 @@ impl NewEvent {
             Reason::Normal(reason) => ("Normal", reason),
             Reason::Warning(reason) => ("Warning", reason),
         };
-        NewEvent { source, object, kind, reason, message }
+        NewEvent { source, object, kind, reason, message, host: EcoString::new(), count: 1 }
     }
 
     /// Does not compare types, because the reason implies the type.
     fn repeats(&self, earlier: &Event) -> bool {
         let (object, other) = (&self.object, &earlier.involved_object);
-        (object.uid, &object.name, self.reason, &self.message) == (other.uid, &other.name, earlier.reason, &earlier.message)
+        (object.uid, &object.name, &object.field_path) == (other.uid, &other.name, &other.field_path)
+            && (self.reason, &self.message) == (earlier.reason, &earlier.message)
     }
 
     /// Returns a number that is the same for all repetitions of an Event.
@@ -64,6 +69,7 @@ pub(super) fn involved(resource: Resource, metadata: &ObjectMeta) -> InvolvedObj
         uid: metadata.uid,
         api_version: resource.info().api_version().into(),
         resource_version: metadata.resource_version,
+        field_path: EcoString::new(),
     }
 }
 
@@ -78,27 +84,26 @@ impl ApiServer {
             _ => None,
         });
         if let Some((old, mut event)) = repeated {
-            event.count += 1;
+            event.count += new.count;
             event.last_timestamp = now;
             event.involved_object.resource_version = new.object.resource_version;
             self.replace_object(Resource::Events, &old, Object::Event(Rc::new(event)));
             return;
         }
+        memory.recorded.insert((hash, self.create_event(new, None)));
+    }
+
+    /// Creates an Event without looking for an earlier one. Returns its key.
+    pub(super) fn create_event(&mut self, new: NewEvent, microseconds: Option<[u32; 2]>) -> Key {
+        let now = self.now.api();
         let namespace = if new.object.namespace.is_empty() { "default".into() } else { new.object.namespace.clone() };
         let name = self.event_names.next(&new.object.name, self.now);
-        let event = Event {
-            metadata: ObjectMeta { name, namespace, creation_timestamp: Some(now), ..ObjectMeta::default() },
-            involved_object: new.object,
-            reason: new.reason,
-            message: new.message,
-            source: new.source,
-            kind: new.kind,
-            first_timestamp: now,
-            last_timestamp: now,
-            count: 1,
-        };
-        let key = self.create_object(Resource::Events, Object::Event(Rc::new(event)));
-        memory.recorded.insert((hash, key));
+        let NewEvent { source, object: involved_object, kind, reason, message, host, count } = new;
+        let metadata = ObjectMeta { name, namespace, creation_timestamp: Some(now), ..ObjectMeta::default() };
+        let (first_timestamp, last_timestamp) = (now, now);
+        let event =
+            Event { metadata, involved_object, reason, message, source, kind, first_timestamp, last_timestamp, count, host, microseconds };
+        self.save(event).metadata.key()
     }
 }
 

@@ -7,7 +7,8 @@ mod admission;
 mod body;
 pub(crate) mod clients;
 pub(crate) mod deletion;
-mod events;
+pub(crate) mod events;
+mod limit_range;
 mod namespaces;
 pub mod patch;
 pub(crate) mod pods;
@@ -30,6 +31,8 @@ use store::{Change, Key, Store};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ApiServer {
+    /// Checks and completes new Pods as a real cluster does, and shows the usage of quotas. The recorded clusters do neither.
+    is_detailed: bool,
     now: SimTime,
     store: Store,
     /// The latest changes, one for each resource version.
@@ -44,6 +47,15 @@ pub(crate) struct ApiServer {
 pub(crate) struct Watch(u64);
 
 impl ApiServer {
+    pub(crate) fn new(is_detailed: bool) -> ApiServer {
+        ApiServer { is_detailed, ..ApiServer::default() }
+    }
+
+    /// Returns an object as clients see it.
+    pub(crate) fn served(&self, resource: Resource, stored: &Object) -> Object {
+        if self.is_detailed && resource == Resource::ResourceQuotas { quota::with_usage(&self.store, stored) } else { stored.clone() }
+    }
+
     pub(crate) fn now(&self) -> SimTime {
         self.now
     }

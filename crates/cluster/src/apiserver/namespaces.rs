@@ -25,6 +25,17 @@ impl ApiServer {
                 ("status", Value::map([("phase", Value::from("Active"))])),
             ]);
             self.create_object(Resource::Namespaces, Object::Unstructured(Rc::new(Unstructured { metadata, value })));
+            self.add_default_account(name);
+        }
+    }
+
+    /// Gives a new namespace the ServiceAccount of Pods that name none.
+    pub(super) fn add_default_account(&mut self, namespace: &str) {
+        if self.is_detailed {
+            let mut metadata = ObjectMeta { name: "default".into(), namespace: namespace.into(), ..ObjectMeta::default() };
+            self.now.stamp_creation(&mut metadata);
+            let value = Value::map([("apiVersion", Value::from("v1")), ("kind", Value::from("ServiceAccount"))]);
+            self.create_object(Resource::ServiceAccounts, Object::Unstructured(Rc::new(Unstructured { metadata, value })));
         }
     }
 

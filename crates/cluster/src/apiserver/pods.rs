@@ -5,14 +5,15 @@
 
 use super::ApiServer;
 use super::deletion::delete_object;
-use super::quota;
 use super::request::DeleteOptions;
+use super::{admission, limit_range, quota};
 use crate::object::{Object, Resource};
 use ecow::EcoString;
 use rollscope_api::defaults;
 use rollscope_api::errors::{ApiError, FieldError};
+use rollscope_api::meta::Labels;
 use rollscope_api::names::{RANDOM_SUFFIX_LENGTH, generated_name_base};
-use rollscope_api::pod::{Pod, PodCondition, PodSpec, PodStatus};
+use rollscope_api::pod::{Pod, PodCondition, PodPhase, PodSpec, PodStatus};
 use rollscope_api::validation;
 use rollscope_api::value::Value;
 use std::collections::VecDeque;
@@ -33,6 +34,9 @@ pub(crate) struct PreparedSpecs {
 #[derive(Debug)]
 struct Prepared {
     given: Rc<PodSpec>,
+    labels: Rc<Labels>,
+    /// The LimitRanges that applied.
+    limits: Vec<Object>,
     spec: Rc<PodSpec>,
     errors: Vec<FieldError>,
 }
@@ -40,18 +44,21 @@ struct Prepared {
 impl PreparedSpecs {
     const KEPT: usize = 16;
 
-    /// Applies the defaults that only Pods have, adds default tolerations and validates the result. A template's spec may
-    /// contain fields that are invalid in a Pod.
-    fn prepare(&mut self, given: &Rc<PodSpec>) -> Rc<Prepared> {
-        if let Some(known) = self.latest.iter().find(|known| known.given == *given) {
+    /// Applies the defaults that only Pods have, those of LimitRanges and the default tolerations, and validates the result. A template's
+    /// spec may contain fields that are invalid in a Pod.
+    fn prepare(&mut self, pod: &Pod, limits: Vec<Object>) -> Rc<Prepared> {
+        let (given, labels) = (pod.spec.clone(), pod.metadata.labels.clone());
+        if let Some(known) = self.latest.iter().find(|known| known.given == given && known.labels == labels && known.limits == limits) {
             return known.clone();
         }
         let metadata = Value::map([("name", Value::from("a")), ("namespace", Value::from("default"))]);
         let mut pod = Value::map([("metadata", metadata), ("spec", given.value().clone())]);
         defaults::pod(&mut pod);
-        let spec = with_default_tolerations(pod.get("spec").cloned().unwrap_or_default());
+        limit_range::fill_in(pod.entry("spec"), &limits);
+        let mut spec = with_default_tolerations(pod.get("spec").cloned().unwrap_or_default());
         pod.set("spec", spec.clone());
-        let prepared = Rc::new(Prepared { given: given.clone(), spec: Rc::new(PodSpec::new(spec)), errors: validation::pod(&pod) });
+        admission::resolve_label_keys(&mut spec, &labels);
+        let prepared = Rc::new(Prepared { given, labels, limits, spec: Rc::new(PodSpec::new(spec)), errors: validation::pod(&pod) });
         self.latest.truncate(PreparedSpecs::KEPT - 1);
         self.latest.push_front(prepared.clone());
         prepared
@@ -89,7 +96,12 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     if server.store().get(Resource::Namespaces, &namespace).is_none() {
         return Err(ApiError::not_found("namespaces", &namespace));
     }
-    let prepared = server.pod_specs.prepare(&pod.spec);
+    let mut limits = Vec::new();
+    if server.is_detailed {
+        admission::admit_references(&server.store, &pod)?;
+        limits.extend(server.store.list_in(Resource::LimitRanges, &namespace).cloned());
+    }
+    let prepared = server.pod_specs.prepare(&pod, limits);
     pod.spec = prepared.spec.clone();
     if pod.metadata.name.is_empty() {
         pod.metadata.name = generate_name(&pod.metadata.generate_name, server.pods_named);
@@ -103,6 +115,7 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     pod.metadata.deletion_grace_period_seconds = None;
     pod.metadata.generation = 1;
     pod.status = PodStatus::default();
+    limit_range::admit(&pod, &prepared.limits)?;
     quota::admit_pod(server.store(), &pod)?;
     Ok(pod)
 }
@@ -162,9 +175,11 @@ pub(crate) enum Disruption {
     EvictionByEvictionAPI,
     /// The taint eviction controller deletes the Pod.
     DeletionByTaintManager,
+    /// The node of the Pod no longer exists.
+    DeletionByPodGC,
 }
 
-/// Adds the condition DisruptionTarget to a Pod. Models `podutil.UpdatePodCondition` as its two callers use it.
+/// Adds the condition DisruptionTarget to a Pod.
 pub(crate) fn disrupt_pod(server: &mut ApiServer, key: &str, disruption: Disruption) {
     let Some(old) = server.store().pod(key).cloned() else { return };
     let mut pod = Pod::clone(&old);
@@ -182,6 +197,10 @@ pub(crate) fn disrupt_pod(server: &mut ApiServer, key: &str, disruption: Disrupt
         }
         Disruption::DeletionByTaintManager => {
             ("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint", pod.metadata.generation)
+        }
+        Disruption::DeletionByPodGC => {
+            pod.status.phase = if pod.has_ended() { pod.status.phase } else { PodPhase::Failed };
+            ("DeletionByPodGC", "PodGC: node no longer exists", pod.metadata.generation)
         }
     };
     let since = existing.filter(|condition| condition.status).and_then(|condition| condition.last_transition_time);

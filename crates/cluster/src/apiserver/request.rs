@@ -4,7 +4,6 @@
 
 use super::write::{Target, Update};
 use super::{ApiServer, body, patch, scale, write};
-use crate::object::Object;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::Uid;
 use rollscope_api::value::Value;
@@ -101,7 +100,7 @@ pub(crate) struct PatchRequest<'a> {
 impl ApiServer {
     /// Fails with NotFound.
     pub(crate) fn get(&self, target: Target<'_>) -> Result<Value, ApiError> {
-        let found = self.store().get(target.resource, &target.key()).map(Object::to_value);
+        let found = self.store().get(target.resource, &target.key()).map(|stored| self.served(target.resource, stored).to_value());
         found.ok_or_else(|| ApiError::not_found(&target.group_resource(), target.name))
     }
 

@@ -118,8 +118,13 @@ fn store_new_object(server: &mut ApiServer, resource: Resource, value: &Value, m
     if let Object::Pod(pod) = &new {
         return pods::create_pod_object(server, pod).map(Object::Pod);
     }
-    let change = server.commit(resource, key, Some(new.clone()));
-    Ok(change.new.clone().unwrap_or(new))
+    let stored = server.commit(resource, key, Some(new.clone())).new.clone().unwrap_or(new);
+    match resource {
+        Resource::Namespaces => server.add_default_account(&stored.metadata().name),
+        Resource::PersistentVolumeClaims => drop(server.replace_object(resource, &stored, unstructured::bound(&stored))),
+        _ => {}
+    }
+    Ok(stored)
 }
 
 /// Returns an unused name that starts with `generateName`. Models `names.SimpleNameGenerator`, but derives the suffix from

@@ -4,10 +4,11 @@
 //! next, until none of them has:
 //!
 //! 1. delivery of changes that were delayed by a failure,
-//! 2. all node events, in order of Pod creation,
-//! 3. garbage collection,
-//! 4. one action of the node controllers (node lifecycle and taint eviction),
-//! 5. one sync, of the first controller that has a key in its queue.
+//! 2. the scheduler's timers, for Pods that fit nowhere,
+//! 3. all node events, in order of Pod creation,
+//! 4. garbage collection,
+//! 5. one action of the node controllers (node lifecycle and taint eviction),
+//! 6. one sync, of the first controller that has a key in its queue.
 //!
 //! Each of them is a step, which runs to its end. Requests of kubectl are served between steps. After each write of a controller, the
 //! scheduler binds new Pods and the kubelets accept them. After each step, the controllers receive its changes.
@@ -44,7 +45,13 @@ impl Cluster {
     /// Returns the time of the next step, which may be now. `None` means that nothing happens without new input.
     pub fn next_due(&self) -> Option<SimTime> {
         let controllers = self.controllers.iter().map(|controller| controller.next_due());
-        let others = [self.garbage.has_work().then_some(SimTime::START), self.kubelets.next_due(), self.node_controllers.next_due()];
+        let others = [
+            self.garbage.has_work().then_some(SimTime::START),
+            self.pod_collector.next_due(),
+            self.scheduler.next_due(),
+            self.kubelets.next_due(),
+            self.node_controllers.next_due(),
+        ];
         controllers.chain(others).flatten().min().map(|due| due.max(self.now()))
     }
 
@@ -61,6 +68,7 @@ impl Cluster {
         let now = self.now();
         for change in self.server.read(&mut self.watch) {
             self.garbage.on_change(self.server.store(), change);
+            self.pod_collector.on_change(self.server.store(), change, now);
             self.node_controllers.on_change(change);
             self.controllers.iter_mut().for_each(|controller| controller.receive(change, now));
         }
@@ -81,17 +89,23 @@ impl Cluster {
 
     /// Runs the first phase that has something to do. Returns its kind, and the key and the decisions if it is a sync.
     fn run_first_phase(&mut self) -> Option<(StepKind, Key, Vec<Decision>)> {
-        let Cluster { server, scheduler, kubelets, garbage, node_controllers, controllers, .. } = self;
+        let Cluster { server, scheduler, kubelets, garbage, pod_collector, node_controllers, controllers, .. } = self;
         let now = server.now();
         let phase = |kind| Some((kind, Key::new(), Vec::new()));
         if controllers.iter_mut().fold(false, |delivered, controller| controller.advance_to(now) | delivered) {
             return phase(StepKind::Delivery);
+        }
+        if scheduler.run_timers(&mut SchedulerClient::new(server)) {
+            return phase(StepKind::Scheduler);
         }
         if kubelets.run_due(&mut KubeletClient::new(server)) {
             return phase(StepKind::NodeEvents);
         }
         if garbage.has_work() {
             garbage.run(&mut CollectorClient::new(server));
+            return phase(StepKind::GarbageCollection);
+        }
+        if pod_collector.run_due(&mut CollectorClient::new(server)) {
             return phase(StepKind::GarbageCollection);
         }
         let after_write = &mut |server: &mut ApiServer| place_pods(server, scheduler, kubelets);

@@ -1,39 +1,23 @@
 //! A cluster: its components, as plain data. Only this module sees all of them.
 
+mod config;
 mod fingerprint;
 mod inject;
 mod instant;
 mod requests;
+
+pub use config::{ClusterConfig, KubeletModel, NodeGroup};
 
 use crate::apiserver::clients::KubeletClient;
 use crate::apiserver::store::{Change, Store};
 use crate::apiserver::{ApiServer, Watch};
 use crate::controllers::garbage_collector::GarbageCollector;
 use crate::controllers::nodes::NodeControllers;
+use crate::controllers::pod_collector::PodCollector;
 use crate::controllers::{Controller, Process};
 use crate::kubelet::{ImageBehaviour, Kubelets, MainContainer};
 use crate::scheduler::Scheduler;
 use crate::time::SimTime;
-use std::collections::BTreeMap;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct ClusterConfig {
-    /// Nodes are named `node-1`, `node-2`, …
-    pub nodes: u32,
-    /// How containers behave, by image.
-    pub images: BTreeMap<String, ImageBehaviour>,
-    pub main_container: MainContainer,
-    /// Nodes send heartbeats and the node controllers run only if nodes can fail.
-    pub nodes_fail: bool,
-    /// The seed for delays that are drawn from a range.
-    pub seed: u64,
-}
-
-impl Default for ClusterConfig {
-    fn default() -> ClusterConfig {
-        ClusterConfig { nodes: 3, images: BTreeMap::new(), main_container: MainContainer::First, nodes_fail: false, seed: 0 }
-    }
-}
 
 /// A cluster at one moment. A clone is cheap, because it shares all objects.
 #[derive(Clone, Debug)]
@@ -46,6 +30,7 @@ pub struct Cluster {
     /// The changes that the garbage collector and all controllers have received.
     watch: Watch,
     garbage: GarbageCollector,
+    pod_collector: PodCollector,
     node_controllers: NodeControllers,
     /// In the order of [`Controller`].
     controllers: Vec<Process>,
@@ -54,13 +39,14 @@ pub struct Cluster {
 impl Cluster {
     /// Creates a cluster at time zero with its nodes and namespaces.
     pub fn new(config: &ClusterConfig) -> Cluster {
-        let server = ApiServer::default();
+        let server = ApiServer::new(config.is_detailed());
         let mut cluster = Cluster {
             context_namespace: String::new(),
-            scheduler: Scheduler::new(server.watch()),
+            scheduler: Scheduler::new(config, server.watch()),
             kubelets: Kubelets::new(config, server.watch()),
             watch: server.watch(),
             garbage: GarbageCollector::default(),
+            pod_collector: PodCollector::default(),
             node_controllers: NodeControllers::new(config.nodes_fail),
             controllers: Controller::all().map(Process::new).collect(),
             server,
@@ -87,6 +73,10 @@ impl Cluster {
 
     pub fn kubelets(&self) -> &Kubelets {
         &self.kubelets
+    }
+
+    pub fn scheduler(&self) -> &Scheduler {
+        &self.scheduler
     }
 
     pub fn main_container(&self) -> MainContainer {

@@ -17,9 +17,10 @@ impl Cluster {
 
     /// Lists objects of one namespace or of all, in order of namespace and name. Models `Store.List`.
     pub fn api_list(&self, resource: Resource, namespace: Option<&str>) -> Vec<Object> {
+        let served = |stored| self.server.served(resource, stored);
         match namespace {
-            Some(namespace) if resource.info().namespaced => self.store().list_in(resource, namespace).cloned().collect(),
-            _ => self.store().list(resource).cloned().collect(),
+            Some(namespace) if resource.info().namespaced => self.store().list_in(resource, namespace).map(served).collect(),
+            _ => self.store().list(resource).map(served).collect(),
         }
     }
 

@@ -7,7 +7,7 @@ use crate::apiserver::store::{Change, Key};
 use crate::object::{Kind, Object, RESOURCES};
 use ecow::EcoString;
 use rollscope_api::meta::{Labels, ObjectMeta, Uid, no_labels};
-use rollscope_api::pod::{Pod, PodPhase};
+use rollscope_api::pod::Pod;
 use rollscope_api::time::Time;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -181,7 +181,7 @@ impl Counted {
         if pod.is_active() {
             let ready_since = pod.is_ready().then(|| pod.ready_since().unwrap_or_default());
             Counted::Active { ready_since }
-        } else if matches!(pod.status.phase, PodPhase::Succeeded | PodPhase::Failed) {
+        } else if pod.has_ended() {
             Counted::Ended
         } else {
             Counted::Terminating

@@ -8,13 +8,14 @@
 //! 3. Add a variant to [`Controller`], and follow the compiler through `process.rs`.
 //! 4. If it records decisions, add a variant to `Rule` in `trace.rs`, and sentences to `explain` in the playground.
 //!
-//! The garbage collector and the node controllers do not sync keys. They are phases of their own in `cluster/instant.rs`.
+//! The two garbage collectors and the node controllers do not sync keys. They are phases of their own in `cluster/instant.rs`.
 
 pub mod caches;
 pub mod deployment;
 pub(crate) mod garbage_collector;
 pub(crate) mod nodes;
 mod ownership;
+pub(crate) mod pod_collector;
 mod process;
 pub mod replica_set;
 mod sync_error;

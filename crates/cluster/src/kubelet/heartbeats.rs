@@ -1,12 +1,14 @@
 //! Registers nodes and sends their heartbeats, except while a node is down.
 
 use crate::apiserver::clients::KubeletClient;
+use crate::cluster::NodeGroup;
 use crate::time::SimTime;
 use crate::timer_queue::TimerQueue;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::{Node, NodeCondition};
 use rollscope_api::time::Time;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// The conditions that a healthy kubelet posts: type, status, reason, message.
@@ -46,17 +48,22 @@ impl Heartbeats {
         self.down.contains(node)
     }
 
-    /// Creates a node that is Ready.
-    pub(super) fn register(&mut self, number: u32, client: &mut KubeletClient<'_>) {
-        let (name, now) = (node_name(number), client.now().api());
+    /// Creates the next node, which is Ready.
+    pub(super) fn register(&mut self, group: Option<&NodeGroup>, client: &mut KubeletClient<'_>) {
+        self.nodes += 1;
+        let (number, name, now) = (self.nodes, node_name(self.nodes), client.now().api());
         let mut metadata = ObjectMeta { name: name.as_str().into(), creation_timestamp: Some(now), ..ObjectMeta::default() };
         metadata.label("kubernetes.io/hostname", name.as_str());
         for prefix in ["kubernetes.io"].into_iter().chain(self.are_sent.then_some("beta.kubernetes.io")) {
             metadata.label(&format!("{prefix}/os"), "linux");
             metadata.label(&format!("{prefix}/arch"), "amd64");
         }
-        client.register_node(Node { metadata, conditions: vec![condition(HEALTHY[3], None, now)], ..Node::default() });
-        self.nodes = number;
+        let mut node = Node { metadata, conditions: vec![condition(HEALTHY[3], None, now)], ..Node::default() };
+        if let Some(group) = group {
+            group.labels.iter().for_each(|(key, value)| node.metadata.label(key, value.as_str()));
+            (node.taints, node.capacity) = (group.taints.clone(), Rc::new(group.capacity.clone()));
+        }
+        client.register_node(node);
         if self.are_sent {
             client.create_lease(&name);
             self.begin(number, client);

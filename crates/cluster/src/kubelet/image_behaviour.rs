@@ -32,30 +32,80 @@ impl Delay {
     }
 }
 
-/// By default, containers become ready 1 s after binding and take 1 s to terminate.
+/// By default, containers become ready after 1 s and take 1 s to terminate.
+///
+/// The simple kubelet counts `start` and `ready` from the binding of the Pod. The detailed one counts them from when it begins to create the
+/// container, and only it knows `pull`, `exit`, `hangs` and `needs_lock`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageBehaviour {
-    /// The time from binding until the containers run. `None` means that they run once they are ready.
+    /// The time until a container runs. `None` means 1 s for the detailed kubelet, and once it is ready for the simple one.
     pub start: Option<Delay>,
-    /// The time from binding until the containers are ready. `None` means never.
+    /// The time until the application answers. `None` means never.
     pub ready: Option<Delay>,
+    /// The application only answers once no older Pod of its Deployment runs, as if it needed a leader's lock.
+    pub needs_lock: bool,
+    /// The time that a node needs to download the image. `None` means that every node has it.
+    pub pull: Option<Duration>,
     pub pull_fails: bool,
-    /// The time from each start until the containers exit with code 1. `None` means never.
+    /// The time from each start until a container exits. `None` means never.
     pub crash: Option<Duration>,
-    /// The time from deletion until the Pod is removed, unless its grace period is shorter.
+    /// How it exits then.
+    pub exit: Exit,
+    pub hangs: Option<Hang>,
+    /// The time from SIGTERM until a container exits. `Duration::MAX` means that it ignores the signal.
     pub terminate: Duration,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Exit {
+    Completed,
+    Error,
+    OutOfMemory,
+    /// It did not exit within its grace period.
+    Killed,
+}
+
+/// A time in which an application listens but does not answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hang {
+    /// Counted from when the container runs.
+    pub after: Duration,
+    /// `None` means until the container exits.
+    pub lasts: Option<Duration>,
+}
+
+impl Exit {
+    pub fn code_and_reason(self) -> (i32, &'static str) {
+        match self {
+            Exit::Completed => (0, "Completed"),
+            Exit::Error => (1, "Error"),
+            Exit::OutOfMemory => (137, "OOMKilled"),
+            Exit::Killed => (137, "Error"),
+        }
+    }
 }
 
 impl ImageBehaviour {
     /// Returns whether the containers become ready, and stay so.
     pub fn works(&self) -> bool {
-        !self.pull_fails && self.crash.is_none() && self.ready.is_some()
+        !self.pull_fails && self.crash.is_none() && self.ready.is_some() && self.hangs.is_none()
     }
 }
 
 impl Default for ImageBehaviour {
     fn default() -> ImageBehaviour {
-        let second = Duration::from_secs(1);
-        ImageBehaviour { start: None, ready: Some(Delay::InTurn(vec![second])), pull_fails: false, crash: None, terminate: second }
+        let (second, exit) = (Duration::from_secs(1), Exit::Error);
+        let (start, needs_lock, pull, pull_fails, crash, hangs) = Default::default();
+        ImageBehaviour {
+            start,
+            ready: Some(Delay::InTurn(vec![second])),
+            needs_lock,
+            pull,
+            pull_fails,
+            crash,
+            exit,
+            hangs,
+            terminate: second,
+        }
     }
 }

@@ -6,12 +6,14 @@ use crate::random::Random;
 use ecow::EcoString;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::time::Duration;
 
 #[derive(Clone, Debug)]
 pub(super) struct Images {
     pub(super) main_container: MainContainer,
     /// Draws delays from ranges.
     pub(super) random: Random,
+    pub(super) init_containers: Option<Duration>,
     behaviours: BTreeMap<String, Rc<ImageBehaviour>>,
     pods_created: BTreeMap<EcoString, u64>,
 }
@@ -21,6 +23,7 @@ impl Images {
         Images {
             main_container: config.main_container,
             random: Random::new(config.seed),
+            init_containers: config.init_containers,
             behaviours: config.images.iter().map(|(name, image)| (name.clone(), Rc::new(image.clone()))).collect(),
             pods_created: BTreeMap::new(),
         }

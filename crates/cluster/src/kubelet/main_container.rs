@@ -9,7 +9,7 @@ use rollscope_api::replica_set::ReplicaSet;
 const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 const APP_LABELS: [&str; 2] = ["app.kubernetes.io/name", "app"];
 
-/// Which container of a Pod is the main one. All containers of the Pod behave as its image does.
+/// Which container of a Pod is the main one. With the simple kubelet, all containers of the Pod behave as its image does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MainContainer {
     #[default]
@@ -46,12 +46,16 @@ impl MainContainer {
 
     /// `owned` is the metadata of the Deployment, or of an object that it or one of its ReplicaSets controls.
     fn container<'a>(self, owned: &ObjectMeta, template: &ObjectMeta, spec: &'a PodSpec) -> Option<&'a Container> {
-        let owner = owned.controller_of().map_or(&owned.name, |owner| &owner.name);
-        let hash = owned.labels.get(POD_TEMPLATE_HASH);
-        let deployment = hash.and_then(|hash| owner.strip_suffix(hash.as_str())?.strip_suffix('-')).unwrap_or(owner);
         let names = spec.containers().iter().map(|container| container.name.as_str());
-        spec.containers().get(self.find(template, deployment, names))
+        spec.containers().get(self.find(template, deployment_name(owned), names))
     }
+}
+
+/// Derives the name of a Deployment from its own metadata, or from that of one of its ReplicaSets or Pods.
+pub(super) fn deployment_name(owned: &ObjectMeta) -> &str {
+    let owner = owned.controller_of().map_or(&owned.name, |owner| &owner.name);
+    let hash = owned.labels.get(POD_TEMPLATE_HASH);
+    hash.and_then(|hash| owner.strip_suffix(hash.as_str())?.strip_suffix('-')).unwrap_or(owner)
 }
 
 #[cfg(test)]

@@ -1,21 +1,25 @@
 //! The kubelets of all nodes.
 //!
-//! `heartbeats.rs` registers nodes and reports their health, `images.rs` knows how containers behave, and `simple/` runs Pods.
+//! `heartbeats.rs` registers nodes and reports their health, `images.rs` knows how containers behave, and `simple/` or `detailed/` runs Pods.
 
+mod back_off;
 mod conditions;
+mod detailed;
 mod heartbeats;
 mod image_behaviour;
 mod images;
 mod main_container;
 mod simple;
 
-pub use image_behaviour::{Delay, ImageBehaviour};
+pub use detailed::{Container, ContainerSpec, Mark, MarkKind, Probe, ProbeKind, Role, Run};
+pub use image_behaviour::{Delay, Exit, Hang, ImageBehaviour};
 pub use main_container::MainContainer;
 
 use crate::apiserver::Watch;
 use crate::apiserver::clients::KubeletClient;
 use crate::cluster::ClusterConfig;
 use crate::time::SimTime;
+use detailed::DetailedPods;
 use heartbeats::Heartbeats;
 use images::Images;
 use rollscope_api::labels::Selector;
@@ -29,7 +33,30 @@ use std::rc::Rc;
 pub struct Kubelets {
     heartbeats: Heartbeats,
     images: Images,
-    pods: SimplePods,
+    pods: Pods,
+}
+
+#[derive(Clone, Debug)]
+enum Pods {
+    Simple(SimplePods),
+    Detailed(DetailedPods),
+}
+
+/// A way to run Pods. The methods of [`Kubelets`] say what each of these does.
+trait PodModel {
+    /// Returns all Pods, oldest first.
+    fn all(&self) -> Box<dyn Iterator<Item = &Rc<Pod>> + '_>;
+    fn with_events_due(&self) -> BTreeSet<Uid>;
+    fn next_attempt(&self, pod: Uid) -> Option<SimTime>;
+    fn is_readiness_forced(&self, pod: Uid) -> bool;
+    fn next_due(&self, nodes: &Heartbeats) -> Option<SimTime>;
+    fn run_due(&mut self, host: &mut Host<'_, '_>) -> bool;
+    fn accept_new(&mut self, host: &mut Host<'_, '_>);
+    /// Catches up with the Pods of a node that is up again.
+    fn resume(&mut self, node: &str, host: &mut Host<'_, '_>);
+    fn start_again(&mut self, image: &str, host: &mut Host<'_, '_>);
+    fn crash_now(&mut self, pod: Uid, host: &mut Host<'_, '_>);
+    fn force_readiness(&mut self, pod: Uid, ready: bool, host: &mut Host<'_, '_>);
 }
 
 /// The surroundings of the Pods on all nodes.
@@ -49,6 +76,15 @@ impl Kubelets {
         self.heartbeats.is_down(node)
     }
 
+    pub fn is_detailed(&self) -> bool {
+        matches!(self.pods, Pods::Detailed(_))
+    }
+
+    /// Returns the init containers of a Pod, followed by the others, with their history. The simple kubelet knows none.
+    pub fn containers(&self, pod: Uid) -> &[Container] {
+        if let Pods::Detailed(pods) = &self.pods { pods.containers(pod) } else { &[] }
+    }
+
     /// Returns how containers of an image behave that start now.
     pub fn image_behaviour(&self, image: &str) -> ImageBehaviour {
         ImageBehaviour::clone(&self.images.behaviour(image))
@@ -61,25 +97,27 @@ impl Kubelets {
 
     /// Returns the Pods that still have events to come, including those on nodes that are down.
     pub fn pods_with_events_due(&self) -> BTreeSet<Uid> {
-        self.pods.with_events_due()
+        self.pods().with_events_due()
     }
 
     /// Returns when the kubelet next pulls the image of a Pod or starts its containers, after that has failed.
     pub fn next_attempt(&self, pod: Uid) -> Option<SimTime> {
-        self.pods.next_attempt(pod)
+        self.pods().next_attempt(pod)
     }
 
     /// Returns the number of matching Pods that an injection has made unready, and that still are.
     pub fn pods_made_unready(&self, namespace: &str, selector: &Selector) -> usize {
-        self.running_pods(namespace, selector).filter(|pod| !pod.is_ready() && self.pods.is_readiness_forced(pod.metadata.uid)).count()
+        self.running_pods(namespace, selector).filter(|pod| !pod.is_ready() && self.pods().is_readiness_forced(pod.metadata.uid)).count()
     }
 
     pub(crate) fn new(config: &ClusterConfig, watch: Watch) -> Kubelets {
-        Kubelets { heartbeats: Heartbeats::new(config.nodes_fail), images: Images::new(config), pods: SimplePods::new(watch) }
+        let pods = if config.is_detailed() { Pods::Detailed(DetailedPods::new(watch)) } else { Pods::Simple(SimplePods::new(watch)) };
+        Kubelets { heartbeats: Heartbeats::new(config.nodes_fail), images: Images::new(config), pods }
     }
 
     pub(crate) fn register_nodes(&mut self, config: &ClusterConfig, client: &mut KubeletClient<'_>) {
-        (1..=config.nodes).for_each(|number| self.heartbeats.register(number, client));
+        let mut groups = config.node_groups.iter().flat_map(|group| (0..group.count).map(move |_| group));
+        (0..config.nodes).for_each(|_| self.heartbeats.register(groups.next(), client));
     }
 
     pub(crate) fn main_container(&self) -> MainContainer {
@@ -93,22 +131,22 @@ impl Kubelets {
     /// Returns the matching Pods whose containers all run and that are not being deleted, oldest first.
     pub(crate) fn running_pods(&self, namespace: &str, selector: &Selector) -> impl Iterator<Item = &Rc<Pod>> {
         let runs = |pod: &Pod| pod.is_active() && pod.status.phase == PodPhase::Running && pod.all_containers_run();
-        self.pods.all().filter(move |pod| pod.metadata.namespace == namespace && runs(pod) && selector.matches(&pod.metadata.labels))
+        self.pods().all().filter(move |pod| pod.metadata.namespace == namespace && runs(pod) && selector.matches(&pod.metadata.labels))
     }
 
     /// Returns the time of the next heartbeat or event of a Pod. Nothing happens on nodes that are down.
     pub(crate) fn next_due(&self) -> Option<SimTime> {
-        self.heartbeats.next_due().into_iter().chain(self.pods.next_due(&self.heartbeats)).min()
+        self.heartbeats.next_due().into_iter().chain(self.pods().next_due(&self.heartbeats)).min()
     }
 
     /// Sends the heartbeats that are due, then runs the events of Pods. Returns whether there were any.
     pub(crate) fn run_due(&mut self, client: &mut KubeletClient<'_>) -> bool {
-        self.heartbeats.send_due(client) | self.on_pods(client, SimplePods::run_due)
+        self.heartbeats.send_due(client) | self.on_pods(client, |pods, host| pods.run_due(host))
     }
 
     /// Reads the latest changes, and accepts the Pods that were bound.
     pub(crate) fn accept_new_pods(&mut self, client: &mut KubeletClient<'_>) {
-        self.on_pods(client, SimplePods::accept_new);
+        self.on_pods(client, |pods, host| pods.accept_new(host));
     }
 
     /// Takes a node down or brings it back up. Does nothing if it is in that state already.
@@ -131,7 +169,18 @@ impl Kubelets {
         self.on_pods(client, |pods, host| pods.force_readiness(pod, ready, host));
     }
 
-    fn on_pods<T>(&mut self, client: &mut KubeletClient<'_>, act: impl FnOnce(&mut SimplePods, &mut Host<'_, '_>) -> T) -> T {
-        act(&mut self.pods, &mut Host { nodes: &self.heartbeats, images: &mut self.images, client })
+    fn on_pods<T>(&mut self, client: &mut KubeletClient<'_>, act: impl FnOnce(&mut dyn PodModel, &mut Host<'_, '_>) -> T) -> T {
+        let host = &mut Host { nodes: &self.heartbeats, images: &mut self.images, client };
+        match &mut self.pods {
+            Pods::Simple(pods) => act(pods, host),
+            Pods::Detailed(pods) => act(pods, host),
+        }
+    }
+
+    fn pods(&self) -> &dyn PodModel {
+        match &self.pods {
+            Pods::Simple(pods) => pods,
+            Pods::Detailed(pods) => pods,
+        }
     }
 }

@@ -4,14 +4,17 @@
 //! `workloads.rs` has Deployments, ReplicaSets and Pods, `stored.rs` all other resources.
 
 mod exact;
+mod pod_columns;
 mod printer;
 mod stored;
 mod workloads;
 
 pub(crate) use exact::with_exact_times;
+pub use pod_columns::PodColumns;
 pub(crate) use printer::{Table, TableOptions};
 pub(crate) use stored::node_roles;
 
+use crate::fields::{age, name};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
@@ -35,6 +38,7 @@ const fn wide(name: &'static str) -> Column {
 }
 
 const NAME: Column = Column { name: "Name", wide: false, is_name: true };
+const NAME_AND_AGE: &[Column] = &[NAME, column("Age")];
 
 pub(crate) fn columns(resource: Resource) -> &'static [Column] {
     match resource {
@@ -49,6 +53,7 @@ pub(crate) fn columns(resource: Resource) -> &'static [Column] {
         Resource::HorizontalPodAutoscalers => stored::AUTOSCALER_COLUMNS,
         Resource::Namespaces => stored::NAMESPACE_COLUMNS,
         Resource::Leases => stored::LEASE_COLUMNS,
+        _ => NAME_AND_AGE,
     }
 }
 
@@ -66,5 +71,6 @@ pub(crate) fn row(resource: Resource, object: &Value, now: SimTime) -> Vec<Strin
         Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(object, now),
         Resource::Namespaces => stored::namespace(object, now),
         Resource::Leases => stored::lease(object, now),
+        _ => vec![name(object).to_string(), age(object, now)],
     }
 }

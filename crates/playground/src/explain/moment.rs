@@ -189,7 +189,7 @@ fn explain_step(step: &Step, writer: Writer<'_>) -> Headline {
     let others = match step.kind {
         StepKind::GarbageCollection => Some(key("The garbage collector deleted what had lost its owner.")),
         StepKind::NodeControllers => Some(key("The node controllers deleted a Pod of a lost node.")),
-        StepKind::Delivery | StepKind::NodeEvents | StepKind::Sync(_) => None,
+        StepKind::Delivery | StepKind::Scheduler | StepKind::NodeEvents | StepKind::Sync(_) => None,
     };
     if let Some(sentence) = others {
         return (writer.sentence(sentence, &[]), Vec::new());

@@ -74,7 +74,7 @@ fn action(step: &Step, cluster: &Cluster, writer: Writer<'_>) -> Vec<Piece> {
     let sentences: Vec<Vec<Piece>> = match step.kind {
         StepKind::GarbageCollection => vec![writer.sentence("The garbage collector deletes what has lost its owner.", &[])],
         StepKind::NodeControllers => vec![writer.sentence("The node controllers delete a Pod of a lost node.", &[])],
-        StepKind::Delivery | StepKind::NodeEvents | StepKind::Sync(_) => {
+        StepKind::Delivery | StepKind::Scheduler | StepKind::NodeEvents | StepKind::Sync(_) => {
             step.decisions.iter().filter_map(|decision| change(decision, cluster, writer)).collect()
         }
     };

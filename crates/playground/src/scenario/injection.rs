@@ -9,7 +9,8 @@
 //! - `{controller: deployment, crashAfterWrites: 3}`: it crashes and restarts after three more writes.
 //! - `{controller: deployment, watchDelay: 500ms}`: it notices changes so much later.
 
-use super::parse::{ScenarioError, controller, document, duration, fail, object, one_of, read_image, text_of};
+use super::image::read_image;
+use super::parse::{ScenarioError, controller, document, duration, fail, object, one_of, text_of};
 use crate::command::ScenarioInjection;
 use rollscope_api::json::write_json_string;
 use rollscope_api::labels::Selector;

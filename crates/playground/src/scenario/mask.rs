@@ -1,4 +1,5 @@
-//! Masks the random parts of a trace, so that it can be compared with one of a real cluster: generated Pod names, UIDs, resourceVersions.
+//! Masks the random parts of a trace, so that it can be compared with one of a real cluster: generated Pod names, UIDs, IPs and
+//! resourceVersions.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +24,7 @@ impl Masks {
     /// Masks a line. `names_generated` is the number of names that were generated in the whole run.
     pub(super) fn mask(&self, line: &str, names_generated: u64) -> String {
         let line = self.mask_names(line, names_generated);
-        let line = mask_uids(&line);
+        let line = mask_pod_addresses(&mask_uids(&line));
         mask_resource_versions(&line)
     }
 
@@ -113,6 +114,19 @@ fn mask_uids(line: &str) -> String {
             out.push_str(&line[at..next]);
             at = next;
         }
+    }
+    out
+}
+
+/// Replaces the addresses that the kubelet gives Pods by `-`.
+fn mask_pod_addresses(line: &str) -> String {
+    let mut parts = line.split("10.244.");
+    let mut out = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        let without_number =
+            |text| Some(str::trim_start_matches(text, |c: char| c.is_ascii_digit())).filter(|rest| rest.len() < str::len(text));
+        let rest = without_number(part).and_then(|rest| without_number(rest.strip_prefix('.')?));
+        out.extend(rest.map_or(["10.244.", part], |rest| ["-", rest]));
     }
     out
 }

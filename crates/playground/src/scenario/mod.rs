@@ -1,18 +1,23 @@
 //! Scenario files: YAML that describes a cluster, and what happens to it and when. Tests, examples and saved experiments use this format.
 
+mod cluster;
 mod duration;
 mod first_view;
+mod image;
 mod injection;
 mod mask;
 mod parse;
+mod pod_lines;
 mod run;
 mod trace;
 mod write;
 
+pub(crate) use cluster::parse_cluster;
 pub use duration::{format_duration, parse_duration};
 pub use first_view::{FirstView, Grouping, Subject};
+pub(crate) use image::image_text;
 pub use injection::parse_injection;
 pub use parse::{Scenario, ScenarioError, parse};
-pub(crate) use parse::{document, fail, object, parse_cluster, text_of};
+pub(crate) use parse::{document, fail, object, text_of};
 pub use run::{Account, AccountLine, account, trace};
-pub(crate) use write::{behaviour_text, quoted};
+pub(crate) use write::quoted;

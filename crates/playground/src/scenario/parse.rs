@@ -1,7 +1,9 @@
 //! Parses scenario files. Rejects everything unknown, and says at which line and column.
 
+use super::cluster::read_cluster;
 use super::duration::parse_duration;
 use super::first_view::{FirstView, read_first_view};
+use super::image::fit_to_kubelet;
 use super::injection::read_injection;
 use crate::command::{Command, Input};
 use rollscope_api::hint::Hint;
@@ -10,11 +12,9 @@ use rollscope_api::yaml;
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::injection::Injection;
-use rollscope_cluster::kubelet::{Delay, ImageBehaviour, MainContainer};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{EditCommand, Saved, arguments, split_words};
 use rollscope_words::key;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
@@ -53,7 +53,7 @@ fn quoted(text: &str) -> String {
     format!("{text:?}")
 }
 
-fn fail_key<T>(value: &Value, message: impl Into<Hint>) -> Result<T, ScenarioError> {
+pub(super) fn fail_key<T>(value: &Value, message: impl Into<Hint>) -> Result<T, ScenarioError> {
     Err(ScenarioError { at: value.key_at, message: message.into() })
 }
 
@@ -74,15 +74,14 @@ pub fn parse(text: &str, file: Option<&str>) -> Result<Scenario, ScenarioError> 
         None => ClusterConfig::default(),
     };
     let until = duration(&members["until"])?;
-    let steps = read_steps(&members["steps"], until)?;
-    for (step, item) in steps.iter().zip(members["steps"].items()) {
-        if let Command::Inject(injection) = &step.command
-            && let Injection::Node { name, .. } = &injection.injection
-        {
-            config.nodes_fail = true;
-            if !(1..=config.nodes).any(|number| *name == format!("node-{number}")) {
-                return fail(item.get("inject").unwrap_or(item), Hint::new("there is no {}", &[name]));
-            }
+    let mut steps = read_steps(&members["steps"], until)?;
+    for (step, item) in steps.iter_mut().zip(members["steps"].items()) {
+        let (Command::Inject(injection), Some(written)) = (&mut step.command, item.get("inject")) else { continue };
+        match &mut injection.injection {
+            Injection::Node { name, .. } if (1..=config.nodes).any(|number| *name == format!("node-{number}")) => config.nodes_fail = true,
+            Injection::Node { name, .. } => return fail(written, Hint::new("there is no {}", &[name])),
+            Injection::Image { becomes, .. } => fit_to_kubelet(becomes, written.get("becomes").unwrap_or(written), config.kubelet)?,
+            _ => {}
         }
     }
     let until = SimTime::START + until;
@@ -152,81 +151,6 @@ pub(super) fn duration(value: &Value) -> Result<Duration, ScenarioError> {
         Some(duration) => Ok(duration),
         None => fail(value, Hint::new("bad duration {}", &[&quoted(&text)])),
     }
-}
-
-/// Parses the member `cluster` of a scenario, with its key.
-pub(crate) fn parse_cluster(text: &str) -> Result<ClusterConfig, ScenarioError> {
-    read_cluster(&object(&document(text)?, &["cluster"], &[])?["cluster"])
-}
-
-fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError> {
-    let members = object(value, &[], &["nodes", "images", "mainContainer", "seed"])?;
-    let mut config = ClusterConfig::default();
-    if let Some(nodes) = members.get("nodes") {
-        match nodes.as_i64().and_then(|count| u32::try_from(count).ok()).filter(|&count| count <= 5_000) {
-            Some(count) => config.nodes = count,
-            None => return fail(nodes, key("nodes must be a number from 0 to 5000")),
-        }
-    }
-    config.main_container = match members.get("mainContainer").map(|main| (main, main.as_str())) {
-        None | Some((_, Some("first"))) => MainContainer::First,
-        Some((_, Some("named"))) => MainContainer::Named,
-        Some((main, _)) => return fail(main, key("mainContainer must be first or named")),
-    };
-    if let Some(seed) = members.get("seed") {
-        match seed.as_i64().and_then(|seed| u64::try_from(seed).ok()) {
-            Some(seed) => config.seed = seed,
-            None => return fail(seed, key("seed must be a number from 0")),
-        }
-    }
-    if let Some(images) = members.get("images") {
-        let Some(entries) = images.as_map() else { return fail(images, key("want a mapping")) };
-        config.images =
-            entries.iter().map(|(name, image)| Ok((name.clone(), read_image(image)?))).collect::<Result<BTreeMap<_, _>, _>>()?;
-    }
-    Ok(config)
-}
-
-pub(super) fn read_image(value: &Value) -> Result<ImageBehaviour, ScenarioError> {
-    let members = object(value, &[], &["start", "ready", "pull", "crash", "terminate"])?;
-    let mut image = ImageBehaviour::default();
-    if let Some(start) = members.get("start") {
-        image.start = Some(delay(start)?);
-    }
-    match members.get("ready") {
-        Some(ready) if ready.as_str() == Some("never") => image.ready = None,
-        Some(ready) => image.ready = Some(delay(ready)?),
-        None => {}
-    }
-    if let Some(pull) = members.get("pull") {
-        if pull.as_str() != Some("fails") {
-            return fail(pull, key("pull can only be fails"));
-        }
-        image.pull_fails = true;
-    }
-    if let Some(crash) = members.get("crash") {
-        image.crash = Some(duration(crash)?).filter(|after| !after.is_zero());
-    }
-    if let Some(terminate) = members.get("terminate") {
-        image.terminate = duration(terminate)?;
-    }
-    Ok(image)
-}
-
-/// Parses a duration, a list of durations that containers take in turn, or a range for random ones: `2s..9s`.
-fn delay(value: &Value) -> Result<Delay, ScenarioError> {
-    if let Some((from, to)) = value.as_str().and_then(|text| text.split_once("..")) {
-        return match (parse_duration(from), parse_duration(to)) {
-            (Some(from), Some(to)) if from <= to => Ok(Delay::Range(from, to)),
-            _ => fail(value, Hint::new("bad range {}", &[&quoted(&format!("{from}..{to}"))])),
-        };
-    }
-    let list = match &value.data {
-        Data::List(items) if items.is_empty() => return fail(value, key("want at least one duration")),
-        Data::List(items) => items.iter().map(duration).collect::<Result<Vec<_>, _>>()?,
-        _ => vec![duration(value)?],
-    };
-    Ok(Delay::InTurn(list))
 }
 
 fn read_steps(value: &Value, until: Duration) -> Result<Vec<Input>, ScenarioError> {

@@ -2,16 +2,21 @@
 
 use super::mask::Masks;
 use super::parse::Scenario;
+use super::pod_lines::PodLines;
 use super::trace::{EventEntry, EventLine, InjectLine, RunLine, Sample, SampleLine, Seconds, sample};
 use crate::command::Command;
 use crate::simulation::{Done, Simulation};
+use ecow::EcoString;
 use rollscope_api::event::Event;
+use rollscope_api::meta::Uid;
 use rollscope_cluster::apiserver::store::Change;
+use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::injection::Injection;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
 use serde::Serialize;
 use serde_json::value::RawValue;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 /// Samples are taken half a second after each full second.
@@ -23,6 +28,7 @@ enum EntryKind {
     /// A kubectl command or an injection.
     Command,
     Event,
+    Pod,
     Sample,
 }
 
@@ -42,7 +48,7 @@ pub fn trace(scenario: &Scenario) -> String {
     for second in 0..=scenario.until.seconds() {
         let sampled_at = SimTime::from_millis(second * 1_000) + HALF_A_SECOND;
         advance(scenario, &mut simulation, sampled_at, &mut |simulation| recorder.record_changes(simulation));
-        recorder.record_sample(&simulation, scenario.config.nodes_fail);
+        recorder.record_sample(&simulation, &scenario.config);
     }
     recorder.finish(scenario, &simulation)
 }
@@ -66,6 +72,9 @@ struct Recorder {
     entries: Vec<Entry>,
     masks: Masks,
     last: Option<Sample>,
+    pods: PodLines,
+    /// The messages of the scheduler that have a line, with their Pods.
+    refusals: BTreeSet<(Uid, EcoString)>,
 }
 
 fn json(line: &impl Serialize) -> String {
@@ -79,9 +88,13 @@ impl Recorder {
 
     /// Records new Events and the prefixes of generated names.
     fn record_changes(&mut self, simulation: &mut Simulation) {
+        let (now, is_detailed) = (simulation.cluster.now(), simulation.cluster.kubelets().is_detailed());
         for change in simulation.take_changes() {
+            if is_detailed {
+                self.pods.follow(&change, now);
+            }
             match &change {
-                Change { old: None, new: Some(Object::Event(event)), .. } => self.record_event(event),
+                Change { old: None, new: Some(Object::Event(event)), .. } => self.record_event(event, now),
                 Change { new: Some(Object::ReplicaSet(rs)), .. } => self.masks.add_prefix(&truncated(&format!("{}-", rs.metadata.name))),
                 Change { old: None, new: Some(Object::Pod(pod)), .. } if !pod.metadata.generate_name.is_empty() => {
                     self.masks.add_prefix(&truncated(&pod.metadata.generate_name));
@@ -91,20 +104,23 @@ impl Recorder {
         }
     }
 
-    fn record_event(&mut self, event: &Event) {
-        if event.source != "deployment-controller" {
-            return;
-        }
-        let at = SimTime::from_api(event.first_timestamp);
+    fn record_event(&mut self, event: &Event, now: SimTime) {
+        let at = match (event.source, event.reason) {
+            ("deployment-controller", _) => SimTime::from_api(event.first_timestamp),
+            ("kubelet" | "attachdetach-controller", _) => now,
+            (_, "FailedScheduling") if self.refusals.insert((event.involved_object.uid, event.message.clone())) => now,
+            _ => return,
+        };
+        let container = event.involved_object.field_path.split_once('{').map(|(_, name)| name.trim_end_matches('}'));
         let object = format!("{}/{}", event.involved_object.kind, event.involved_object.name);
         let sort_key = format!("{}\0{}", event.message, event.involved_object.name);
-        let entry = EventEntry { object, kind: event.kind, reason: event.reason, message: &event.message };
+        let entry = EventEntry { object, container, kind: event.kind, reason: event.reason, message: &event.message };
         self.push(at, EntryKind::Event, sort_key, json(&EventLine { t: Seconds(at), event: entry }));
     }
 
     /// Records a sample, unless it equals the last one.
-    fn record_sample(&mut self, simulation: &Simulation, with_nodes: bool) {
-        let sample = sample(&simulation.cluster, with_nodes);
+    fn record_sample(&mut self, simulation: &Simulation, config: &ClusterConfig) {
+        let sample = sample(&simulation.cluster, config);
         if self.last.as_ref() != Some(&sample) {
             let at = simulation.cluster.now();
             self.push(at, EntryKind::Sample, String::new(), json(&SampleLine { t: Seconds(at), sample: &sample }));
@@ -120,6 +136,10 @@ impl Recorder {
                 Done::Interrupted => continue,
             };
             self.push(at, EntryKind::Command, String::new(), line);
+        }
+        self.pods.end_instant();
+        for line in std::mem::take(&mut self.pods.lines) {
+            self.push(line.t.0, EntryKind::Pod, String::new(), json(&line));
         }
         // The sort is stable, so commands of the same time stay in the order of the scenario.
         self.entries.sort_by(|a, b| (a.at, a.kind, &a.sort_key).cmp(&(b.at, b.kind, &b.sort_key)));

@@ -5,7 +5,7 @@ use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
-use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{Line, Process, as_recorded};
@@ -36,6 +36,9 @@ pub(super) struct Sample {
     replica_sets: Vec<ReplicaSetSample>,
     #[serde(skip_serializing_if = "Option::is_none")]
     nodes: Option<Vec<NodeSample>>,
+    /// The number of Pods without a node, if nodes have capacity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unscheduled: Option<usize>,
 }
 
 #[derive(Serialize)]
@@ -107,13 +110,22 @@ struct PodCounts {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 struct NodeSample {
     name: String,
+    /// Only if nodes can fail.
+    #[serde(flatten)]
+    health: Option<NodeHealth>,
+    /// The number of Pods by the name of their owner, if nodes have capacity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pods: Option<BTreeMap<String, u32>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct NodeHealth {
     ready: String,
     unschedulable: bool,
     taints: Vec<String>,
 }
 
-/// `with_nodes` is set if nodes can fail.
-pub(super) fn sample(cluster: &Cluster, with_nodes: bool) -> Sample {
+pub(super) fn sample(cluster: &Cluster, config: &ClusterConfig) -> Sample {
     let mut pods: BTreeMap<Uid, PodCounts> = BTreeMap::new();
     for pod in cluster.store().pods() {
         if let Some(owner) = pod.metadata.controller_of() {
@@ -129,7 +141,9 @@ pub(super) fn sample(cluster: &Cluster, with_nodes: bool) -> Sample {
             _ => {}
         }
     }
-    Sample { deployments, replica_sets, nodes: with_nodes.then(|| node_samples(cluster)) }
+    let nodes = (config.nodes_fail || config.has_capacity()).then(|| node_samples(cluster, config));
+    let unscheduled = config.has_capacity().then(|| cluster.store().pods().filter(|pod| pod.node_name.is_empty()).count());
+    Sample { deployments, replica_sets, nodes, unscheduled }
 }
 
 fn deployment_sample(d: &Deployment) -> DeploymentSample {
@@ -179,15 +193,20 @@ fn replica_set_sample(rs: &ReplicaSet, pods: PodCounts) -> ReplicaSetSample {
     }
 }
 
-fn node_samples(cluster: &Cluster) -> Vec<NodeSample> {
+fn node_samples(cluster: &Cluster, config: &ClusterConfig) -> Vec<NodeSample> {
+    let mut pods: BTreeMap<&str, BTreeMap<String, u32>> = BTreeMap::new();
+    for pod in cluster.store().pods().filter(|_| config.has_capacity()) {
+        let owner = pod.metadata.controller_of().map(|owner| owner.name.to_string()).unwrap_or_default();
+        *pods.entry(&pod.node_name).or_default().entry(owner).or_default() += 1;
+    }
     let sample = |node: &std::rc::Rc<rollscope_api::node::Node>| {
         let mut taints: Vec<String> = node.taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();
         taints.sort();
+        let ready = node.condition("Ready").map(|c| c.status.clone()).unwrap_or_default();
         NodeSample {
             name: node.metadata.name.to_string(),
-            ready: node.condition("Ready").map(|c| c.status.clone()).unwrap_or_default(),
-            unschedulable: node.unschedulable,
-            taints,
+            health: config.nodes_fail.then_some(NodeHealth { ready, unschedulable: node.unschedulable, taints }),
+            pods: config.has_capacity().then(|| pods.remove(node.metadata.name.as_str()).unwrap_or_default()),
         }
     };
     cluster.store().nodes().map(sample).collect()
@@ -217,6 +236,8 @@ pub(super) struct EventLine<'a> {
 #[derive(Serialize)]
 pub(super) struct EventEntry<'a> {
     pub(super) object: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) container: Option<&'a str>,
     #[serde(rename = "type")]
     pub(super) kind: &'a str,
     pub(super) reason: &'a str,

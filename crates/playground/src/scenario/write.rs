@@ -1,10 +1,9 @@
 //! Writes scenario files: compact JSON for storage, or readable YAML for users.
 
-use super::{FirstView, Scenario, format_duration, parse};
+use super::cluster::{cluster_json, settings};
+use super::{FirstView, Scenario, format_duration, image_text, parse};
 use crate::command::{Command, Input};
 use rollscope_api::json::write_json_string;
-use rollscope_cluster::cluster::ClusterConfig;
-use rollscope_cluster::kubelet::{Delay, ImageBehaviour, MainContainer};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::Saved;
 
@@ -12,8 +11,7 @@ impl Scenario {
     /// Writes one line of JSON. As JSON is YAML, `parse` can parse it.
     pub fn to_json(&self) -> String {
         let mut out = format!("{{\"scenario\":\"v1\",\"name\":{},\"about\":{}", quoted(&self.name), quoted(&self.about));
-        write_config(&self.config, &mut out);
-        out.push_str(",\"steps\":[");
+        out.push_str(&format!(",\"cluster\":{},\"steps\":[", cluster_json(&self.config)));
         for (i, input) in self.steps.iter().enumerate() {
             out.push_str(if i > 0 { "," } else { "" });
             write_input(input, &mut out);
@@ -29,13 +27,12 @@ impl Scenario {
     pub fn to_yaml(&self) -> String {
         let Scenario { name, about, config, steps, until, view } = self;
         let mut out = format!("scenario: v1\nname: {}\nabout: {}\ncluster:\n", quoted(name), quoted(about));
-        out.push_str(&format!("  nodes: {}\n  seed: {}\n", config.nodes, config.seed));
-        if config.main_container == MainContainer::Named {
-            out.push_str("  mainContainer: named\n");
-        }
+        // Words need no quotes in YAML.
+        let plain = |value: &String| if value.starts_with('"') { value.replace('"', "") } else { value.clone() };
+        settings(config).iter().for_each(|(key, value)| out.push_str(&format!("  {key}: {}\n", plain(value))));
         out.push_str(if config.images.is_empty() { "" } else { "  images:\n" });
         for (name, image) in &config.images {
-            out.push_str(&format!("    {}: {}\n", quoted(name), behaviour_text(image)));
+            out.push_str(&format!("    {}: {}\n", quoted(name), image_text(image)));
         }
         out.push_str(if steps.is_empty() { "steps: []\n" } else { "steps:\n" });
         for input in steps {
@@ -113,47 +110,4 @@ fn write_input(input: &Input, out: &mut String) {
         Command::Interrupt => out.push_str("\"interrupt\":true"),
     }
     out.push('}');
-}
-
-fn write_config(config: &ClusterConfig, out: &mut String) {
-    let main_container = if config.main_container == MainContainer::Named { ",\"mainContainer\":\"named\"" } else { "" };
-    out.push_str(&format!(",\"cluster\":{{\"nodes\":{},\"seed\":{}{main_container},\"images\":{{", config.nodes, config.seed));
-    for (i, (name, image)) in config.images.iter().enumerate() {
-        out.push_str(if i > 0 { "," } else { "" });
-        write_json_string(name, out);
-        out.push(':');
-        write_image(image, out);
-    }
-    out.push_str("}}");
-}
-
-/// Returns the value of an image in a scenario file.
-pub(crate) fn behaviour_text(image: &ImageBehaviour) -> String {
-    let mut out = String::new();
-    write_image(image, &mut out);
-    out
-}
-
-fn write_image(image: &ImageBehaviour, out: &mut String) {
-    let delay = |delay: &Delay| match delay {
-        Delay::InTurn(list) if list.len() == 1 => format!("\"{}\"", format_duration(list[0])),
-        Delay::InTurn(list) => {
-            let texts: Vec<String> = list.iter().map(|d| format!("\"{}\"", format_duration(*d))).collect();
-            format!("[{}]", texts.join(","))
-        }
-        Delay::Range(from, to) => format!("\"{}..{}\"", format_duration(*from), format_duration(*to)),
-    };
-    let mut members = Vec::new();
-    if let Some(start) = &image.start {
-        members.push(format!("\"start\":{}", delay(start)));
-    }
-    members.push(format!("\"ready\":{}", image.ready.as_ref().map_or("\"never\"".to_string(), delay)));
-    if image.pull_fails {
-        members.push("\"pull\":\"fails\"".to_string());
-    }
-    if let Some(crash) = image.crash {
-        members.push(format!("\"crash\":\"{}\"", format_duration(crash)));
-    }
-    members.push(format!("\"terminate\":\"{}\"", format_duration(image.terminate)));
-    out.push_str(&format!("{{{}}}", members.join(",")));
 }

@@ -1,10 +1,15 @@
-//! The client of the kubelets: they watch changes, write their Nodes and Leases, report the status of Pods and remove those that have ended.
+//! The client of the kubelets: they watch changes, write their Nodes and Leases, report on Pods and remove those that have ended.
 
+use super::Reason;
+use crate::apiserver::events::{EventMemory, NewEvent, involved};
 use crate::apiserver::pods::begin_pod_deletion;
 use crate::apiserver::store::{Change, key};
 use crate::apiserver::{ApiServer, Watch};
 use crate::object::{Object, Resource, Unstructured};
+use crate::references::Reference;
 use crate::time::SimTime;
+use ecow::EcoString;
+use rollscope_api::event::InvolvedObject;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
@@ -15,6 +20,18 @@ pub(super) const LEASE_NAMESPACE: &str = "kube-node-lease";
 const LEASE_SECONDS: i64 = 40;
 
 pub(crate) struct KubeletClient<'a>(&'a mut ApiServer);
+
+/// An Event about a Pod.
+pub(crate) struct PodEvent {
+    /// The kubelet, or the controller that attaches volumes for it.
+    pub(crate) is_from_kubelet: bool,
+    /// The container, or empty.
+    pub(crate) field_path: EcoString,
+    pub(crate) reason: Reason,
+    pub(crate) message: EcoString,
+    /// How often it occurred since it was last recorded.
+    pub(crate) count: i32,
+}
 
 impl<'a> KubeletClient<'a> {
     pub(crate) fn new(server: &'a mut ApiServer) -> Self {
@@ -53,7 +70,7 @@ impl<'a> KubeletClient<'a> {
             return;
         };
         let mut lease = Unstructured::clone(lease);
-        lease.value.entry("spec").set("renewTime", Value::from(self.0.now.micro_time()));
+        lease.value.entry("spec").set("renewTime", Value::from(self.0.now.api().with_microseconds(self.0.now.nanos() / 1_000)));
         self.0.replace_object(Resource::Leases, old, Object::Unstructured(Rc::new(lease)));
     }
 
@@ -65,6 +82,20 @@ impl<'a> KubeletClient<'a> {
         if new.status != stored.status {
             self.0.save(new);
         }
+    }
+
+    /// Returns a ConfigMap, Secret or claim that a Pod refers to.
+    pub(crate) fn find(&self, pod: &Pod, reference: &Reference) -> Option<&Value> {
+        reference.find(&self.0.store, &pod.metadata.namespace)
+    }
+
+    pub(crate) fn record(&mut self, memory: &mut EventMemory, pod: &Pod, event: PodEvent) {
+        let (source, host) =
+            if event.is_from_kubelet { ("kubelet", pod.node_name.clone()) } else { ("attachdetach-controller", EcoString::new()) };
+        let object = InvolvedObject { field_path: event.field_path, ..involved(Resource::Pods, &pod.metadata) };
+        let mut new = NewEvent::new(source, object, event.reason, event.message);
+        (new.host, new.count) = (host, event.count);
+        self.0.record(memory, new);
     }
 
     /// Deletes a Pod whose containers have ended. Only finalizers can keep it.

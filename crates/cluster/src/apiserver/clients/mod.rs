@@ -11,7 +11,7 @@ mod scheduler;
 
 pub(crate) use collector::CollectorClient;
 pub(crate) use deployment::DeploymentClient;
-pub(crate) use kubelet::KubeletClient;
+pub(crate) use kubelet::{KubeletClient, PodEvent};
 pub(crate) use node_controllers::NodeControllerClient;
 pub(crate) use replica_set::ReplicaSetClient;
 pub(crate) use scheduler::SchedulerClient;

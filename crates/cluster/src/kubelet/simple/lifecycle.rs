@@ -1,6 +1,7 @@
 //! The life of a Pod on its node: accepted, pulled, started, ready, crashed, restarted, removed.
 
 use super::{EventKind, PodEvent, SimplePods};
+use crate::kubelet::back_off::{self, LONG_RUN, go_duration};
 use crate::kubelet::conditions::{set_plain, set_ready};
 use crate::kubelet::heartbeats::Heartbeats;
 use crate::kubelet::{Host, ImageBehaviour};
@@ -12,10 +13,6 @@ use std::rc::Rc;
 use std::time::Duration;
 
 const FIRST_PULL: Duration = Duration::from_secs(1);
-const FIRST_BACK_OFF: Duration = Duration::from_secs(10);
-const MAX_BACK_OFF: Duration = Duration::from_secs(300);
-/// A run of this length resets the back-off.
-const LONG_RUN: Duration = Duration::from_secs(600);
 
 impl SimplePods {
     pub(super) fn run_event(&mut self, event: &PodEvent, host: &mut Host<'_, '_>) {
@@ -83,7 +80,7 @@ impl SimplePods {
     /// Pulls the image, which takes time only if it fails, and starts the containers.
     pub(super) fn pull_or_start(&mut self, uid: Uid, host: &mut Host<'_, '_>) {
         if self.update_behaviour(uid, host).pull_fails {
-            self.schedule(uid, host.client.now() + FIRST_PULL, EventKind::Pull { next: FIRST_BACK_OFF });
+            self.schedule(uid, host.client.now() + FIRST_PULL, EventKind::Pull { next: back_off::FIRST });
         } else {
             self.start(uid, host);
         }
@@ -148,7 +145,7 @@ impl SimplePods {
         }
         let (wait, running_since) = (state.back_off, state.running_since);
         state.restarts += 1;
-        state.back_off = next_back_off(wait);
+        state.back_off = back_off::next(wait);
         self.write_status(uid, host, |pod| {
             let place = format!("pod={}_{}({})", pod.metadata.name, pod.metadata.namespace, pod.metadata.uid);
             for c in pod.status.container_statuses.make_mut() {
@@ -187,7 +184,7 @@ impl SimplePods {
         if self.update_behaviour(uid, host).pull_fails {
             self.wait_for_image(uid, "ErrImagePull", host);
             self.schedule(uid, host.client.now() + FIRST_PULL, EventKind::BackOffPulling);
-            self.schedule(uid, host.client.now() + next, EventKind::Pull { next: next_back_off(next) });
+            self.schedule(uid, host.client.now() + next, EventKind::Pull { next: back_off::next(next) });
             return;
         }
         self.wait_for_image(uid, "ContainerCreating", host);
@@ -206,14 +203,4 @@ impl SimplePods {
             }
         });
     }
-}
-
-fn next_back_off(wait: Duration) -> Duration {
-    if wait.is_zero() { FIRST_BACK_OFF } else { (wait * 2).min(MAX_BACK_OFF) }
-}
-
-/// Formats whole seconds as Go does: `10s`, `1m20s`, `5m0s`.
-fn go_duration(duration: Duration) -> String {
-    let seconds = duration.as_secs();
-    if seconds < 60 { format!("{seconds}s") } else { format!("{}m{}s", seconds / 60, seconds % 60) }
 }

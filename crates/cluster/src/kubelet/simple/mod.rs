@@ -6,7 +6,7 @@ mod lifecycle;
 
 use super::conditions::set_ready;
 use super::heartbeats::Heartbeats;
-use super::{Host, ImageBehaviour};
+use super::{Host, ImageBehaviour, PodModel};
 use crate::apiserver::Watch;
 use crate::time::SimTime;
 use crate::timer_queue::TimerQueue;
@@ -78,97 +78,6 @@ impl SimplePods {
         SimplePods { watch, pods: BTreeMap::new(), arrivals: VecDeque::new(), events: TimerQueue::default() }
     }
 
-    /// Returns all Pods, oldest first.
-    pub(super) fn all(&self) -> impl Iterator<Item = &Rc<Pod>> {
-        self.pods.values().map(|state| &state.pod)
-    }
-
-    pub(super) fn with_events_due(&self) -> BTreeSet<Uid> {
-        self.valid_events().map(|(_, event, _)| event.pod).collect()
-    }
-
-    pub(super) fn next_attempt(&self, pod: Uid) -> Option<SimTime> {
-        let is_attempt = |kind| matches!(kind, EventKind::Pull { .. } | EventKind::Restart | EventKind::Run { .. });
-        self.events.iter().find(|(_, event)| event.pod == pod && is_attempt(event.kind) && self.subject(event).is_some()).map(|(at, _)| at)
-    }
-
-    pub(super) fn is_readiness_forced(&self, pod: Uid) -> bool {
-        self.pods[&pod].readiness_forced
-    }
-
-    pub(super) fn next_due(&self, nodes: &Heartbeats) -> Option<SimTime> {
-        self.valid_events().find(|(_, _, pod)| !nodes.is_down(&pod.node_name)).map(|(at, ..)| at)
-    }
-
-    /// Runs all events that are due, in order of Pod creation. Those on nodes that are down wait. Returns whether any ran.
-    pub(super) fn run_due(&mut self, host: &mut Host<'_, '_>) -> bool {
-        let (mut ran, mut held) = (false, Vec::new());
-        while let Some((place, event)) = self.events.pop_due(host.client.now()) {
-            match self.subject(&event) {
-                Some(pod) if host.nodes.is_down(&pod.node_name) => held.push((place, event)),
-                Some(_) => {
-                    self.run_event(&event, host);
-                    ran = true;
-                }
-                None => {}
-            }
-        }
-        self.events.restore(held);
-        ran
-    }
-
-    pub(super) fn accept_new(&mut self, host: &mut Host<'_, '_>) {
-        self.follow(host);
-        while let Some(uid) = self.arrivals.pop_front() {
-            self.accept(uid, host);
-        }
-    }
-
-    /// Catches up with the Pods of a node that is up again.
-    pub(super) fn resume(&mut self, node: &str, host: &mut Host<'_, '_>) {
-        let now = host.client.now();
-        let pods: Vec<Uid> = self.all().filter(|pod| pod.node_name == node).map(|pod| pod.metadata.uid).collect();
-        for uid in pods {
-            let state = self.state(uid);
-            if let Some(wait) = state.remaining_termination.take() {
-                self.schedule(uid, now + wait, EventKind::Remove);
-            } else if !state.accepted {
-                self.accept(uid, host);
-            } else if state.pod.metadata.deletion_timestamp.is_none() {
-                // The node lifecycle controller may have marked the Pod as not Ready.
-                self.write_status(uid, host, |pod| set_ready(pod, pod.status.container_statuses.iter().all(|c| c.ready), now.api()));
-            }
-        }
-    }
-
-    /// Starts the containers of an image again that are not ready yet. Those that have failed take on the new behaviour at their next attempt.
-    pub(super) fn start_again(&mut self, image: &str, host: &mut Host<'_, '_>) {
-        let is_starting = |state: &&Rc<PodState>| {
-            let (pod, has_failed) = (&state.pod, state.image.pull_fails || state.readiness_forced);
-            let is_under_way = !pod.is_ready() && (pod.status.phase == PodPhase::Pending || pod.all_containers_run());
-            state.image_name == image && state.accepted && pod.is_active() && !has_failed && is_under_way
-        };
-        let starting: Vec<Rc<Pod>> = self.pods.values().filter(is_starting).map(|state| state.pod.clone()).collect();
-        let pull_fails = host.images.behaviour(image).pull_fails;
-        for pod in starting {
-            let (uid, is_pulled) = (pod.metadata.uid, pod.status.phase == PodPhase::Running);
-            if !(is_pulled && pull_fails) {
-                self.state(uid).epoch += 1;
-                self.pull_or_start(uid, host);
-            }
-        }
-    }
-
-    pub(super) fn crash_now(&mut self, uid: Uid, host: &mut Host<'_, '_>) {
-        self.state(uid).epoch += 1;
-        self.crash(uid, host);
-    }
-
-    pub(super) fn force_readiness(&mut self, uid: Uid, ready: bool, host: &mut Host<'_, '_>) {
-        self.state(uid).readiness_forced = true;
-        self.set_readiness(uid, ready, host);
-    }
-
     /// Reads the latest changes of Pods.
     fn follow(&mut self, host: &mut Host<'_, '_>) {
         for change in host.client.read(&mut self.watch) {
@@ -214,6 +123,97 @@ impl SimplePods {
 
     fn schedule(&mut self, pod: Uid, at: SimTime, kind: EventKind) {
         self.events.schedule(at, pod.0 as i64, PodEvent { pod, epoch: self.pods[&pod].epoch, kind });
+    }
+}
+
+impl PodModel for SimplePods {
+    fn all(&self) -> Box<dyn Iterator<Item = &Rc<Pod>> + '_> {
+        Box::new(self.pods.values().map(|state| &state.pod))
+    }
+
+    fn with_events_due(&self) -> BTreeSet<Uid> {
+        self.valid_events().map(|(_, event, _)| event.pod).collect()
+    }
+
+    fn next_attempt(&self, pod: Uid) -> Option<SimTime> {
+        let is_attempt = |kind| matches!(kind, EventKind::Pull { .. } | EventKind::Restart | EventKind::Run { .. });
+        self.events.iter().find(|(_, event)| event.pod == pod && is_attempt(event.kind) && self.subject(event).is_some()).map(|(at, _)| at)
+    }
+
+    fn is_readiness_forced(&self, pod: Uid) -> bool {
+        self.pods[&pod].readiness_forced
+    }
+
+    fn next_due(&self, nodes: &Heartbeats) -> Option<SimTime> {
+        self.valid_events().find(|(_, _, pod)| !nodes.is_down(&pod.node_name)).map(|(at, ..)| at)
+    }
+
+    /// Runs all events that are due, in order of Pod creation. Those on nodes that are down wait. Returns whether any ran.
+    fn run_due(&mut self, host: &mut Host<'_, '_>) -> bool {
+        let (mut ran, mut held) = (false, Vec::new());
+        while let Some((place, event)) = self.events.pop_due(host.client.now()) {
+            match self.subject(&event) {
+                Some(pod) if host.nodes.is_down(&pod.node_name) => held.push((place, event)),
+                Some(_) => {
+                    self.run_event(&event, host);
+                    ran = true;
+                }
+                None => {}
+            }
+        }
+        self.events.restore(held);
+        ran
+    }
+
+    fn accept_new(&mut self, host: &mut Host<'_, '_>) {
+        self.follow(host);
+        while let Some(uid) = self.arrivals.pop_front() {
+            self.accept(uid, host);
+        }
+    }
+
+    fn resume(&mut self, node: &str, host: &mut Host<'_, '_>) {
+        let now = host.client.now();
+        let pods: Vec<Uid> = self.all().filter(|pod| pod.node_name == node).map(|pod| pod.metadata.uid).collect();
+        for uid in pods {
+            let state = self.state(uid);
+            if let Some(wait) = state.remaining_termination.take() {
+                self.schedule(uid, now + wait, EventKind::Remove);
+            } else if !state.accepted {
+                self.accept(uid, host);
+            } else if state.pod.metadata.deletion_timestamp.is_none() {
+                // The node lifecycle controller may have marked the Pod as not Ready.
+                self.write_status(uid, host, |pod| set_ready(pod, pod.status.container_statuses.iter().all(|c| c.ready), now.api()));
+            }
+        }
+    }
+
+    /// Starts the containers of an image again that are not ready yet. Those that have failed take on the new behaviour at their next attempt.
+    fn start_again(&mut self, image: &str, host: &mut Host<'_, '_>) {
+        let is_starting = |state: &&Rc<PodState>| {
+            let (pod, has_failed) = (&state.pod, state.image.pull_fails || state.readiness_forced);
+            let is_under_way = !pod.is_ready() && (pod.status.phase == PodPhase::Pending || pod.all_containers_run());
+            state.image_name == image && state.accepted && pod.is_active() && !has_failed && is_under_way
+        };
+        let starting: Vec<Rc<Pod>> = self.pods.values().filter(is_starting).map(|state| state.pod.clone()).collect();
+        let pull_fails = host.images.behaviour(image).pull_fails;
+        for pod in starting {
+            let (uid, is_pulled) = (pod.metadata.uid, pod.status.phase == PodPhase::Running);
+            if !(is_pulled && pull_fails) {
+                self.state(uid).epoch += 1;
+                self.pull_or_start(uid, host);
+            }
+        }
+    }
+
+    fn crash_now(&mut self, uid: Uid, host: &mut Host<'_, '_>) {
+        self.state(uid).epoch += 1;
+        self.crash(uid, host);
+    }
+
+    fn force_readiness(&mut self, uid: Uid, ready: bool, host: &mut Host<'_, '_>) {
+        self.state(uid).readiness_forced = true;
+        self.set_readiness(uid, ready, host);
     }
 }
 

@@ -83,7 +83,7 @@ fn describe(context: &Context<'_>, info: &Info, with_events: bool) -> Result<Str
         Resource::ResourceQuotas => stored::resource_quota(&object),
         Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(&object),
         Resource::Namespaces => stored::namespace(context, &object),
-        Resource::Events | Resource::Leases => stored::generic(&object),
+        _ => stored::generic(&object),
     };
     let can_have_events = !matches!(info.resource, Resource::ResourceQuotas | Resource::Namespaces | Resource::Events | Resource::Leases);
     let events = if with_events && can_have_events { events::describe(context, info.resource, &object) } else { String::new() };

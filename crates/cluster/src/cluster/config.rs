@@ -1,0 +1,79 @@
+//! The description from which a cluster is created.
+
+use crate::kubelet::{ImageBehaviour, MainContainer};
+use rollscope_api::meta::Labels;
+use rollscope_api::node::{ResourceList, Taint};
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClusterConfig {
+    /// Nodes are named `node-1`, `node-2`, …
+    pub nodes: u32,
+    /// Describes the nodes in order of number. If it is empty, they have room for anything and get Pods in turn.
+    pub node_groups: Vec<NodeGroup>,
+    pub kubelet: KubeletModel,
+    /// How containers behave, by image.
+    pub images: BTreeMap<String, ImageBehaviour>,
+    /// The time after which a plain init container completes, unless its image says how it ends. `None` means never.
+    pub init_containers: Option<Duration>,
+    pub main_container: MainContainer,
+    /// Nodes send heartbeats and the node controllers run only if nodes can fail.
+    pub nodes_fail: bool,
+    /// The seed for delays that are drawn from a range.
+    pub seed: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum KubeletModel {
+    /// All containers of a Pod behave as its main image says, whatever its spec asks for.
+    #[default]
+    Simple,
+    /// Each container runs on its own, with probes, hooks, volumes and Events. New Pods also go through admission.
+    Detailed,
+}
+
+/// Nodes that are alike.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeGroup {
+    pub count: u32,
+    /// Has `cpu`, `memory` and `pods`, and may have other resources.
+    pub capacity: ResourceList,
+    /// Come on top of the labels that every node has.
+    pub labels: Labels,
+    pub taints: Vec<Taint>,
+}
+
+impl ClusterConfig {
+    /// The most nodes with capacity. In larger clusters, kube-scheduler does not look at all nodes.
+    pub const MAX_DESCRIBED_NODES: u32 = 100;
+
+    /// Replaces the nodes.
+    pub fn with_node_groups(self, node_groups: Vec<NodeGroup>) -> ClusterConfig {
+        ClusterConfig { nodes: node_groups.iter().map(|group| group.count).sum(), node_groups, ..self }
+    }
+
+    pub fn is_detailed(&self) -> bool {
+        self.kubelet == KubeletModel::Detailed
+    }
+
+    /// Returns whether the scheduler filters and scores nodes.
+    pub fn has_capacity(&self) -> bool {
+        !self.node_groups.is_empty()
+    }
+}
+
+impl Default for ClusterConfig {
+    fn default() -> ClusterConfig {
+        ClusterConfig {
+            nodes: 3,
+            node_groups: Vec::new(),
+            kubelet: KubeletModel::Simple,
+            images: BTreeMap::new(),
+            init_containers: None,
+            main_container: MainContainer::First,
+            nodes_fail: false,
+            seed: 0,
+        }
+    }
+}

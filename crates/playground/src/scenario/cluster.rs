@@ -1,0 +1,178 @@
+//! Reads and writes the member `cluster` of a scenario: its nodes, its kubelet and its images.
+
+use super::image::{fit_to_kubelet, image_text, read_image};
+use super::parse::{ScenarioError, document, duration, fail, fail_key, object, one_of, text_of};
+use super::{format_duration, quoted};
+use rollscope_api::hint::Hint;
+use rollscope_api::meta::Labels;
+use rollscope_api::names::{is_label_key, is_label_value};
+use rollscope_api::node::{ResourceList, Taint};
+use rollscope_api::quantity::{Format, Quantity};
+use rollscope_api::value::{Data, Map, Value};
+use rollscope_cluster::cluster::{ClusterConfig, KubeletModel, NodeGroup};
+use rollscope_cluster::kubelet::MainContainer;
+use rollscope_words::key;
+
+pub(crate) const DEFAULT_PODS_PER_NODE: i64 = 110;
+pub(crate) const OWN_NODE_LABELS: [&str; 3] = ["kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch"];
+
+/// Parses the member `cluster` of a scenario, with its key.
+pub(crate) fn parse_cluster(text: &str) -> Result<ClusterConfig, ScenarioError> {
+    read_cluster(&object(&document(text)?, &["cluster"], &[])?["cluster"])
+}
+
+pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError> {
+    let members = object(value, &[], &["nodes", "kubelet", "images", "initContainers", "mainContainer", "seed"])?;
+    let mut config = ClusterConfig::default();
+    match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
+        Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes)?),
+        Some((_, &Data::Int(count @ 0..=5_000))) => config.nodes = count as u32,
+        Some((nodes, _)) => return fail(nodes, key("nodes must be a number from 0 to 5000")),
+        None => {}
+    }
+    if let Some(kubelet) = members.get("kubelet") {
+        config.kubelet = one_of(kubelet, &[("simple", KubeletModel::Simple), ("detailed", KubeletModel::Detailed)])?;
+    }
+    match members.get("initContainers") {
+        Some(time) if config.is_detailed() => config.init_containers = Some(duration(time)?),
+        Some(time) => return fail_key(time, Hint::new("{} needs kubelet: detailed", &[&"initContainers"])),
+        None => {}
+    }
+    config.main_container = match members.get("mainContainer").map(|main| (main, main.as_str())) {
+        None | Some((_, Some("first"))) => MainContainer::First,
+        Some((_, Some("named"))) => MainContainer::Named,
+        Some((main, _)) => return fail(main, key("mainContainer must be first or named")),
+    };
+    match members.get("seed").map(|seed| (seed, &seed.data)) {
+        Some((_, &Data::Int(seed @ 0..))) => config.seed = seed as u64,
+        Some((seed, _)) => return fail(seed, key("seed must be a number from 0")),
+        None => {}
+    }
+    for (name, written) in members.get("images").map(mapping).transpose()?.into_iter().flatten() {
+        let mut image = read_image(written)?;
+        fit_to_kubelet(&mut image, written, config.kubelet)?;
+        config.images.insert(name.clone(), image);
+    }
+    Ok(config)
+}
+
+/// Returns the members of `cluster` with their values as JSON, except for the images.
+pub(super) fn settings(config: &ClusterConfig) -> Vec<(&'static str, String)> {
+    let nodes = match config.has_capacity() {
+        true => format!("[{}]", config.node_groups.iter().map(node_group_text).collect::<Vec<_>>().join(",")),
+        false => config.nodes.to_string(),
+    };
+    let mut settings = vec![("nodes", nodes), ("seed", config.seed.to_string())];
+    settings.extend((config.main_container == MainContainer::Named).then(|| ("mainContainer", quoted("named"))));
+    settings.extend(config.is_detailed().then(|| ("kubelet", quoted("detailed"))));
+    settings.extend(config.init_containers.map(|time| ("initContainers", quoted(&format_duration(time)))));
+    settings
+}
+
+pub(super) fn cluster_json(config: &ClusterConfig) -> String {
+    let settings: String = settings(config).iter().map(|(key, value)| format!("\"{key}\":{value},")).collect();
+    let images: Vec<String> = config.images.iter().map(|(name, image)| format!("{}:{}", quoted(name), image_text(image))).collect();
+    format!("{{{settings}\"images\":{{{}}}}}", images.join(","))
+}
+
+fn mapping(value: &Value) -> Result<&Map, ScenarioError> {
+    value.as_map().map_or_else(|| fail(value, key("want a mapping")), Ok)
+}
+
+fn read_node_groups(list: &Value) -> Result<Vec<NodeGroup>, ScenarioError> {
+    let (mut groups, mut total) = (Vec::new(), 0);
+    for item in list.items() {
+        let group = read_node_group(item)?;
+        total += u64::from(group.count);
+        if total > u64::from(ClusterConfig::MAX_DESCRIBED_NODES) {
+            return fail(item, Hint::new("more than {} nodes", &[&ClusterConfig::MAX_DESCRIBED_NODES]));
+        }
+        groups.push(group);
+    }
+    if groups.is_empty() { fail(list, key("want at least one node")) } else { Ok(groups) }
+}
+
+fn read_node_group(item: &Value) -> Result<NodeGroup, ScenarioError> {
+    let members = object(item, &["cpu", "memory"], &["count", "pods", "resources", "labels", "taints"])?;
+    let number = |name: &str, default: i64| match members.get(name).map(|number| (number, &number.data)) {
+        None => Ok(default),
+        Some((_, &Data::Int(number @ 1..))) => Ok(number),
+        Some((number, _)) => fail(number, key("want a number from 1")),
+    };
+    let mut capacity = ResourceList::from([("pods".to_string(), Quantity::new(number("pods", DEFAULT_PODS_PER_NODE)?, Format::DecimalSI))]);
+    let others = members.get("resources").map(mapping).transpose()?.into_iter().flatten().map(|(name, amount)| (name.as_str(), amount));
+    for (name, amount) in ["cpu", "memory"].map(|name| (name, &members[name])).into_iter().chain(others) {
+        if capacity.insert(name.to_string(), quantity(amount)?).is_some() {
+            return fail_key(amount, Hint::new("key {} twice", &[&quoted(name)]));
+        }
+    }
+    Ok(NodeGroup {
+        count: number("count", 1)?.try_into().unwrap_or(u32::MAX),
+        capacity,
+        labels: members.get("labels").map(read_labels).transpose()?.unwrap_or_default(),
+        taints: members.get("taints").map(read_taints).transpose()?.unwrap_or_default(),
+    })
+}
+
+fn quantity(value: &Value) -> Result<Quantity, ScenarioError> {
+    let text = value.as_str().map_or_else(|| value.to_json(), str::to_string);
+    Quantity::parse(&text)
+        .ok()
+        .filter(|amount| amount.sign() > 0)
+        .map_or_else(|| fail(value, Hint::new("bad quantity {}", &[&quoted(&text)])), Ok)
+}
+
+fn read_labels(value: &Value) -> Result<Labels, ScenarioError> {
+    let read = |(name, label): (&String, &Value)| {
+        let text = match &label.data {
+            Data::String(text) => text.clone(),
+            _ => label.to_json(),
+        };
+        match is_label_key(name).first() {
+            Some(why) => fail_key(label, Hint::new("bad label: {}", &[why])),
+            None if OWN_NODE_LABELS.contains(&name.as_str()) => fail_key(label, Hint::new("every node has its own {}", &[name])),
+            None if label.is_null() || !is_label_value(&text).is_empty() => fail(label, Hint::new("bad label value {}", &[&quoted(&text)])),
+            None => Ok((name.clone(), text)),
+        }
+    };
+    mapping(value)?.iter().map(read).collect()
+}
+
+fn read_taints(value: &Value) -> Result<Vec<Taint>, ScenarioError> {
+    let Data::List(items) = &value.data else { return fail(value, key("want a list")) };
+    let mut taints: Vec<Taint> = Vec::new();
+    for item in items {
+        let text = text_of(item)?;
+        let (pair, effect) = text.split_once(':').unwrap_or_default();
+        let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+        let is_valid = ["NoSchedule", "PreferNoSchedule", "NoExecute"].contains(&effect)
+            && is_label_key(key).is_empty()
+            && is_label_value(value).is_empty();
+        if !is_valid || taints.iter().any(|other| other.key == key && other.effect == effect) {
+            return fail(item, Hint::new("bad taint {}, want key=value:Effect", &[&quoted(&text)]));
+        }
+        taints.push(Taint { key: key.to_string(), value: value.to_string(), effect: effect.to_string(), time_added: None });
+    }
+    Ok(taints)
+}
+
+fn node_group_text(group: &NodeGroup) -> String {
+    let mut value = Value::map([("count", Value::from(i64::from(group.count)))]);
+    for (name, amount) in &group.capacity {
+        match name.as_str() {
+            "pods" if amount.value() == DEFAULT_PODS_PER_NODE => {}
+            "pods" => value.set(name, Value::from(amount.value())),
+            "cpu" | "memory" => value.set(name, Value::from(amount.canonical())),
+            _ => value.entry("resources").set(name, Value::from(amount.canonical())),
+        }
+    }
+    if !group.labels.is_empty() {
+        value.set("labels", Value::from(&group.labels));
+    }
+    let taint =
+        |Taint { key, value, effect, .. }: &Taint| Value::from(format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" }));
+    if !group.taints.is_empty() {
+        value.set("taints", Value::from(group.taints.iter().map(taint).collect::<Vec<_>>()));
+    }
+    value.to_json()
+}
