@@ -193,6 +193,7 @@ impl Tally {
                 Injection::Pods { action, .. } => self.count("failure", &format!("pods {action:?}")),
                 Injection::Controller { .. } => self.count("failure", "controller"),
                 Injection::CrashAfterWrites { .. } => self.count("failure", "crash after writes"),
+                Injection::Nodes(_) => self.count("failure", "other nodes"),
                 Injection::WatchDelay { .. } => self.count("failure", "watch delay"),
             },
         }

@@ -156,7 +156,7 @@ impl Engine {
     /// Returns true if kubectl has changed something since a manifest was last applied.
     pub(crate) fn has_changed_since_applied(&self) -> bool {
         let done: Vec<&Command> = self.branch().done().map(|(input, _)| &input.command).collect();
-        let last = done.iter().rposition(|command| matches!(command, Command::Apply(manifest) if !manifest.is_only("ResourceQuota")));
+        let last = done.iter().rposition(|command| matches!(command, Command::Apply(manifest) if !manifest.is_auxiliary()));
         let Some(last) = last else { return false };
         let is_kubectl = |command: &&&Command| match command {
             // The manifest does not describe individual Pods.

@@ -1,5 +1,6 @@
 //! Failures that scenarios and the simulation inject, as data. `Cluster::inject` carries them out.
 
+use crate::cluster::NodeGroup;
 use crate::controllers::Controller;
 use crate::kubelet::ImageBehaviour;
 use std::time::Duration;
@@ -21,6 +22,8 @@ pub enum PodAction {
 pub enum Injection {
     /// Stops or restarts the kubelet of a node.
     Node { name: String, down: bool },
+    /// Gives the nodes, in order of number, this capacity and these labels besides their own. Adds nodes if there are too few.
+    Nodes(Vec<NodeGroup>),
     /// Changes how the containers of an image behave, from their next start on.
     Image {
         /// The image as written in manifests.

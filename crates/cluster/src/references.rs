@@ -1,6 +1,6 @@
 //! The objects that a Pod needs: ConfigMaps, Secrets, claims, its ServiceAccount and its PriorityClass.
 
-use crate::apiserver::store::{Store, key};
+use crate::apiserver::store::{Key, Store, key};
 use crate::object::Resource;
 use ecow::EcoString;
 use rollscope_api::value::Value;
@@ -17,8 +17,12 @@ pub struct Reference {
 impl Reference {
     /// Returns the fields of the object, if it exists.
     pub fn find<'a>(&self, store: &'a Store, namespace: &str) -> Option<&'a Value> {
-        let namespace = if self.resource.info().namespaced { namespace } else { "" };
-        store.get(self.resource, &key(namespace, &self.name))?.as_unstructured()
+        store.get(self.resource, &self.key(namespace))?.as_unstructured()
+    }
+
+    /// Returns the key of the object that a Pod in this namespace means.
+    pub fn key(&self, namespace: &str) -> Key {
+        key(if self.resource.info().namespaced { namespace } else { "" }, &self.name)
     }
 
     /// Returns the first key that a ConfigMap or Secret lacks.
@@ -43,7 +47,8 @@ pub fn of_pod(spec: &Value) -> Vec<Reference> {
 
 /// Returns the ServiceAccount and the PriorityClass, unless every cluster has them.
 pub(crate) fn for_admission(spec: &Value) -> impl Iterator<Item = Reference> {
-    let named = [(Resource::ServiceAccounts, "serviceAccountName"), (Resource::PriorityClasses, "priorityClassName")];
+    let account = if spec.text("serviceAccountName").is_empty() { "serviceAccount" } else { "serviceAccountName" };
+    let named = [(Resource::ServiceAccounts, account), (Resource::PriorityClasses, "priorityClassName")];
     let is_built_in = |reference: &Reference| match reference.resource {
         Resource::ServiceAccounts => reference.name == "default",
         _ => ["system-cluster-critical", "system-node-critical"].contains(&reference.name.as_str()),

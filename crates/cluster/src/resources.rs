@@ -63,7 +63,7 @@ fn container_resources(container: &Value, kind: &str) -> ResourceList {
 pub fn resource_list(value: Option<&Value>) -> ResourceList {
     let amount = |value: &Value| match value.as_i64() {
         Some(number) => Some(Quantity::new(number, Format::DecimalSI)),
-        None => Quantity::parse(value.as_str()?).ok(),
+        None => Quantity::parse(&value.as_str().map_or_else(|| value.to_json(), str::to_string)).ok(),
     };
     let members = value.and_then(Value::as_map).into_iter().flatten();
     members.filter_map(|(name, value)| Some((name.clone(), amount(value)?))).collect()

@@ -1,5 +1,6 @@
-//! Applies a manifest, together with what it needs: its namespaces, and the behaviour that its probes suggest.
+//! Applies a manifest, together with what it needs: its namespaces, the behaviour of its images, and what a healthy cluster would have.
 
+use crate::assumptions::commands_before;
 use crate::command::Command;
 use crate::experiment::Experiment;
 use crate::images::{ImageSource, injection, set_image};
@@ -12,14 +13,14 @@ use rollscope_kubectl::Process;
 use std::collections::BTreeSet;
 
 impl Experiment {
-    /// Creates the namespaces that the manifest needs, and applies it. Returns the index of the last command in `Branch::done`.
+    /// Gives the cluster what the manifest needs, and applies it. Returns the index of the last command in `Branch::done`.
     pub fn apply_manifest(&mut self, manifest: Manifest) -> usize {
         let command = Command::Apply(manifest.clone());
         self.begin_change(Some(&command));
         for (image, behaviour) in self.suggested_images(&manifest) {
             self.describe_image(&image, behaviour);
         }
-        for command in self.namespace_commands(&manifest) {
+        for command in self.preparations(&manifest) {
             self.apply(command);
         }
         self.apply(command)
@@ -28,7 +29,7 @@ impl Experiment {
     /// Returns commands with the same effect as `apply_manifest`, to try them.
     pub fn commands_to_apply(&self, manifest: &Manifest) -> Vec<Command> {
         let images = self.suggested_images(manifest).into_iter().map(|(image, behaviour)| injection(&image, &behaviour));
-        images.chain(self.namespace_commands(manifest)).chain([Command::Apply(manifest.clone())]).collect()
+        images.chain(self.preparations(manifest)).chain([Command::Apply(manifest.clone())]).collect()
     }
 
     /// Returns commands that give a Deployment another image, which behaves like the present one.
@@ -55,9 +56,10 @@ impl Experiment {
         suggested.collect()
     }
 
-    fn namespace_commands(&self, manifest: &Manifest) -> Vec<Command> {
+    fn preparations(&self, manifest: &Manifest) -> Vec<Command> {
         let missing = manifest.missing_namespaces(self.branch().cluster());
-        missing.iter().map(|name| Command::Kubectl(format!("kubectl create namespace {name}"))).collect()
+        let namespaces = missing.iter().map(|name| Command::Kubectl(format!("kubectl create namespace {name}")));
+        namespaces.chain(commands_before(manifest, self.branch().cluster())).collect()
     }
 }
 

@@ -31,7 +31,8 @@ impl Branch {
     /// Returns how a container will behave if its Pod starts now.
     pub fn image_behaviour(&self, container: &ManifestContainer) -> (ImageBehaviour, ImageSource) {
         let present = self.cluster().kubelets().image_behaviour(&container.image);
-        let suggested = container.start_up.map(|start_up| {
+        // The detailed kubelet runs the probes, so they need not stand in for the application.
+        let suggested = container.start_up.filter(|_| !self.config().is_detailed()).map(|start_up| {
             let terminate = ImageBehaviour::default().terminate;
             (image_that_starts(start_up.ready, start_up.ready, terminate), ImageSource::Probe(start_up.from))
         });

@@ -27,7 +27,7 @@ impl Branch {
     pub fn manifest_before(&self, input: &Input) -> Option<&Manifest> {
         let before = self.inputs().iter().take_while(|other| !std::ptr::eq(*other, input));
         let manifests = before.filter_map(|input| match &input.command {
-            Command::Apply(manifest) if !manifest.is_only("ResourceQuota") => Some(manifest),
+            Command::Apply(manifest) if !manifest.is_auxiliary() => Some(manifest),
             _ => None,
         });
         manifests.last()
@@ -48,12 +48,10 @@ impl Branch {
         before.len() != after.len() || !before.iter().zip(&after).all(is_same)
     }
 
-    /// Returns the manifest that was applied last. Quotas, which the panel of failures applies, do not count.
+    /// Returns the manifest that was applied last. Auxiliary ones do not count.
     pub fn applied(&self) -> Option<&Manifest> {
         let applied = self.done().filter_map(|(input, done)| match (&input.command, done) {
-            (Command::Apply(manifest), Done::Kubectl(process)) if process.exit == Some(0) && !manifest.is_only("ResourceQuota") => {
-                Some(manifest)
-            }
+            (Command::Apply(manifest), Done::Kubectl(process)) if process.exit == Some(0) && !manifest.is_auxiliary() => Some(manifest),
             _ => None,
         });
         applied.last()
@@ -61,7 +59,7 @@ impl Branch {
 
     /// Makes the changes of a manifest that is applied now in later manifests too, as if all had been written in this order.
     pub(crate) fn change_later_manifests(&mut self, manifest: &Manifest) {
-        let Some(before) = self.applied().map(|applied| applied.text().to_string()) else { return };
+        let Some(before) = self.applied().filter(|_| !manifest.is_assumed()).map(|applied| applied.text().to_string()) else { return };
         for input in self.later_inputs_mut() {
             if let Command::Apply(later) = &mut input.command
                 && let Some(changed) = carry_change(&before, manifest.text(), later.text())

@@ -15,6 +15,7 @@ pub mod series;
 
 // The experiment: what the user does, and what follows from it.
 pub mod apply;
+pub mod assumptions;
 pub mod branch;
 pub mod chart;
 pub mod command;

@@ -9,6 +9,7 @@ pub use merge::carry_change;
 pub(crate) use merge::only_changed_line;
 pub use start_up::{ProbeKind, StartUp};
 
+use crate::assumptions::ASSUMED;
 use rollscope_api::decode::type_meta;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::value::{Position, Value};
@@ -16,6 +17,7 @@ use rollscope_api::yaml;
 use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::object::Resource;
 use rollscope_kubectl::kinds::canonical_kind;
+use std::rc::Rc;
 use std::time::Duration;
 
 /// Parsed once when it is created.
@@ -41,6 +43,10 @@ pub struct ManifestObject {
     pub grace_period_seconds: u32,
     /// `spec.replicas`, and where it begins.
     pub replicas: Option<(i64, Position)>,
+    /// The spec of its Pods, if they are simulated.
+    pub(crate) pod_spec: Option<Rc<Value>>,
+    /// It only stands in for an object that the experiment assumes to exist.
+    pub is_assumed: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -96,6 +102,16 @@ impl Manifest {
     /// Returns whether all objects are of this kind. `false` if there are none.
     pub fn is_only(&self, kind: &str) -> bool {
         !self.objects.is_empty() && self.objects.iter().all(|object| object.kind == kind)
+    }
+
+    /// Returns whether it only has objects that the experiment assumes to exist.
+    pub fn is_assumed(&self) -> bool {
+        !self.objects.is_empty() && self.objects.iter().all(|object| object.is_assumed)
+    }
+
+    /// Returns whether the page itself applies manifests like this one, so that it is not what the user is working on.
+    pub fn is_auxiliary(&self) -> bool {
+        self.is_only("ResourceQuota") || self.is_assumed()
     }
 
     /// Parses the text again and returns the objects themselves.
@@ -178,13 +194,17 @@ fn object(value: &Value) -> ManifestObject {
     let container_names = containers.iter().map(|container| container.name.as_str());
     let grace_period = pod_spec.and_then(|spec| spec.get("terminationGracePeriodSeconds")?.as_i64());
     let replicas = value.at_path(&["spec", "replicas"]).and_then(|replicas| Some((replicas.as_i64()?, replicas.at)));
+    let resource = Resource::of_kind(canonical_kind(value));
+    let has_pods = matches!(resource, Some(Resource::Deployments | Resource::ReplicaSets | Resource::Pods));
     ManifestObject {
+        pod_spec: pod_spec.filter(|_| has_pods).cloned().map(Rc::new),
+        is_assumed: value.at_path(&["metadata", "annotations", ASSUMED]).is_some(),
         kind: type_meta(value).0.to_string(),
         namespace: metadata("namespace"),
         name: metadata("name"),
         named_container: MainContainer::Named.find(&template_metadata, &metadata("name"), container_names),
         containers,
-        resource: Resource::of_kind(canonical_kind(value)),
+        resource,
         grace_period_seconds: grace_period.and_then(|seconds| u32::try_from(seconds).ok()).unwrap_or(30),
         replicas: replicas.filter(|(_, at)| at.is_known()),
     }

@@ -13,6 +13,7 @@ impl Cluster {
         let Cluster { server, kubelets, controllers, .. } = self;
         match injection {
             Injection::Node { name, down } => kubelets.set_down(name, *down, &mut KubeletClient::new(server)),
+            Injection::Nodes(groups) => kubelets.describe_nodes(groups, &mut KubeletClient::new(server)),
             Injection::Image { name, becomes, also_starting } => {
                 kubelets.describe_image(name, becomes.clone());
                 if *also_starting {

@@ -60,13 +60,20 @@ impl Heartbeats {
         }
         let mut node = Node { metadata, conditions: vec![condition(HEALTHY[3], None, now)], ..Node::default() };
         if let Some(group) = group {
-            group.labels.iter().for_each(|(key, value)| node.metadata.label(key, value.as_str()));
-            (node.taints, node.capacity) = (group.taints.clone(), Rc::new(group.capacity.clone()));
+            equip(&mut node, group);
         }
         client.register_node(node);
         if self.are_sent {
             client.create_lease(&name);
             self.begin(number, client);
+        }
+    }
+
+    /// Changes the node with this number, or registers it if it is the next one.
+    pub(super) fn describe(&mut self, number: u32, group: &NodeGroup, client: &mut KubeletClient<'_>) {
+        match number <= self.nodes {
+            true => client.update_node_status(&node_name(number), |node| equip(node, group)),
+            false => self.register(Some(group), client),
         }
     }
 
@@ -120,6 +127,13 @@ impl Heartbeats {
         };
         self.timers.schedule(now + Duration::from_secs(period_seconds), i64::from(number), (number, heartbeat));
     }
+}
+
+fn equip(node: &mut Node, group: &NodeGroup) {
+    group.labels.iter().for_each(|(key, value)| node.metadata.label(key, value.as_str()));
+    node.taints.retain(|taint| !group.taints.iter().any(|other| (&other.key, &other.effect) == (&taint.key, &taint.effect)));
+    node.taints.extend_from_slice(&group.taints);
+    node.capacity = Rc::new(group.capacity.clone());
 }
 
 fn node_name(number: u32) -> String {

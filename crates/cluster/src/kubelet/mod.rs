@@ -17,7 +17,7 @@ pub use main_container::MainContainer;
 
 use crate::apiserver::Watch;
 use crate::apiserver::clients::KubeletClient;
-use crate::cluster::ClusterConfig;
+use crate::cluster::{ClusterConfig, NodeGroup};
 use crate::time::SimTime;
 use detailed::DetailedPods;
 use heartbeats::Heartbeats;
@@ -116,8 +116,16 @@ impl Kubelets {
     }
 
     pub(crate) fn register_nodes(&mut self, config: &ClusterConfig, client: &mut KubeletClient<'_>) {
-        let mut groups = config.node_groups.iter().flat_map(|group| (0..group.count).map(move |_| group));
-        (0..config.nodes).for_each(|_| self.heartbeats.register(groups.next(), client));
+        match config.has_capacity() {
+            true => self.describe_nodes(&config.node_groups, client),
+            false => (0..config.nodes).for_each(|_| self.heartbeats.register(None, client)),
+        }
+    }
+
+    pub(crate) fn describe_nodes(&mut self, groups: &[NodeGroup], client: &mut KubeletClient<'_>) {
+        for (number, group) in (1..).zip(groups.iter().flat_map(|group| (0..group.count).map(move |_| group))) {
+            self.heartbeats.describe(number, group, client);
+        }
     }
 
     pub(crate) fn main_container(&self) -> MainContainer {

@@ -114,7 +114,8 @@ impl Waiting {
             Filter::Cordoned => is_uncordoned,
             Filter::Taint => repels(old, spec) && !repels(new, spec),
             Filter::NodeAffinity => is_uncordoned || is_retainted || (!needs.selects(old) && needs.selects(new)),
-            Filter::HostPort | Filter::Room => is_uncordoned || is_retainted,
+            Filter::HostPort => is_uncordoned || is_retainted,
+            Filter::Room => is_uncordoned || is_retainted || old.capacity != new.capacity,
             Filter::Spread | Filter::SpreadLabel => {
                 let is_in_other_domain = is_relabelled && needs.required_spread().any(|spread| has_moved(&spread.topology_key));
                 (is_retainted && has_keys(new)) || (is_in_other_domain && (has_keys(old) || has_keys(new)))

@@ -13,8 +13,8 @@ use rollscope_cluster::cluster::{ClusterConfig, KubeletModel, NodeGroup};
 use rollscope_cluster::kubelet::MainContainer;
 use rollscope_words::key;
 
-pub(crate) const DEFAULT_PODS_PER_NODE: i64 = 110;
-pub(crate) const OWN_NODE_LABELS: [&str; 3] = ["kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch"];
+const DEFAULT_PODS_PER_NODE: i64 = 110;
+const OWN_NODE_LABELS: [&str; 3] = ["kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch"];
 
 /// Parses the member `cluster` of a scenario, with its key.
 pub(crate) fn parse_cluster(text: &str) -> Result<ClusterConfig, ScenarioError> {
@@ -25,7 +25,7 @@ pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError
     let members = object(value, &[], &["nodes", "kubelet", "images", "initContainers", "mainContainer", "seed"])?;
     let mut config = ClusterConfig::default();
     match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
-        Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes)?),
+        Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes, &OWN_NODE_LABELS)?),
         Some((_, &Data::Int(count @ 0..=5_000))) => config.nodes = count as u32,
         Some((nodes, _)) => return fail(nodes, key("nodes must be a number from 0 to 5000")),
         None => {}
@@ -59,7 +59,7 @@ pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError
 /// Returns the members of `cluster` with their values as JSON, except for the images.
 pub(super) fn settings(config: &ClusterConfig) -> Vec<(&'static str, String)> {
     let nodes = match config.has_capacity() {
-        true => format!("[{}]", config.node_groups.iter().map(node_group_text).collect::<Vec<_>>().join(",")),
+        true => node_groups_text(&config.node_groups),
         false => config.nodes.to_string(),
     };
     let mut settings = vec![("nodes", nodes), ("seed", config.seed.to_string())];
@@ -79,10 +79,11 @@ fn mapping(value: &Value) -> Result<&Map, ScenarioError> {
     value.as_map().map_or_else(|| fail(value, key("want a mapping")), Ok)
 }
 
-fn read_node_groups(list: &Value) -> Result<Vec<NodeGroup>, ScenarioError> {
+/// The labels in `reserved` are refused.
+pub(super) fn read_node_groups(list: &Value, reserved: &[&str]) -> Result<Vec<NodeGroup>, ScenarioError> {
     let (mut groups, mut total) = (Vec::new(), 0);
     for item in list.items() {
-        let group = read_node_group(item)?;
+        let group = read_node_group(item, reserved)?;
         total += u64::from(group.count);
         if total > u64::from(ClusterConfig::MAX_DESCRIBED_NODES) {
             return fail(item, Hint::new("more than {} nodes", &[&ClusterConfig::MAX_DESCRIBED_NODES]));
@@ -92,7 +93,7 @@ fn read_node_groups(list: &Value) -> Result<Vec<NodeGroup>, ScenarioError> {
     if groups.is_empty() { fail(list, key("want at least one node")) } else { Ok(groups) }
 }
 
-fn read_node_group(item: &Value) -> Result<NodeGroup, ScenarioError> {
+fn read_node_group(item: &Value, reserved: &[&str]) -> Result<NodeGroup, ScenarioError> {
     let members = object(item, &["cpu", "memory"], &["count", "pods", "resources", "labels", "taints"])?;
     let number = |name: &str, default: i64| match members.get(name).map(|number| (number, &number.data)) {
         None => Ok(default),
@@ -109,7 +110,7 @@ fn read_node_group(item: &Value) -> Result<NodeGroup, ScenarioError> {
     Ok(NodeGroup {
         count: number("count", 1)?.try_into().unwrap_or(u32::MAX),
         capacity,
-        labels: members.get("labels").map(read_labels).transpose()?.unwrap_or_default(),
+        labels: members.get("labels").map(|labels| read_labels(labels, reserved)).transpose()?.unwrap_or_default(),
         taints: members.get("taints").map(read_taints).transpose()?.unwrap_or_default(),
     })
 }
@@ -122,7 +123,7 @@ fn quantity(value: &Value) -> Result<Quantity, ScenarioError> {
         .map_or_else(|| fail(value, Hint::new("bad quantity {}", &[&quoted(&text)])), Ok)
 }
 
-fn read_labels(value: &Value) -> Result<Labels, ScenarioError> {
+fn read_labels(value: &Value, reserved: &[&str]) -> Result<Labels, ScenarioError> {
     let read = |(name, label): (&String, &Value)| {
         let text = match &label.data {
             Data::String(text) => text.clone(),
@@ -130,7 +131,7 @@ fn read_labels(value: &Value) -> Result<Labels, ScenarioError> {
         };
         match is_label_key(name).first() {
             Some(why) => fail_key(label, Hint::new("bad label: {}", &[why])),
-            None if OWN_NODE_LABELS.contains(&name.as_str()) => fail_key(label, Hint::new("every node has its own {}", &[name])),
+            None if reserved.contains(&name.as_str()) => fail_key(label, Hint::new("every node has its own {}", &[name])),
             None if label.is_null() || !is_label_value(&text).is_empty() => fail(label, Hint::new("bad label value {}", &[&quoted(&text)])),
             None => Ok((name.clone(), text)),
         }
@@ -154,6 +155,10 @@ fn read_taints(value: &Value) -> Result<Vec<Taint>, ScenarioError> {
         taints.push(Taint { key: key.to_string(), value: value.to_string(), effect: effect.to_string(), time_added: None });
     }
     Ok(taints)
+}
+
+pub(crate) fn node_groups_text(groups: &[NodeGroup]) -> String {
+    format!("[{}]", groups.iter().map(node_group_text).collect::<Vec<_>>().join(","))
 }
 
 fn node_group_text(group: &NodeGroup) -> String {

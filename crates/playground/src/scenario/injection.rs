@@ -1,6 +1,7 @@
 //! Parses injections of a scenario file, which are failures or end them:
 //!
 //! - `{node: node-2, state: down}`, or `up`.
+//! - `{nodes: [{count: 4, cpu: 8, memory: 16Gi}]}`, as in `cluster`. It changes the nodes in order of number, and adds those that are missing.
 //! - `{image: "web:2", becomes: {pull: fails}}`, with the behaviour of an image as in `cluster`. It holds for containers that start later
 //!   and, with `also: starting`, for those that are not ready yet.
 //! - `{pods: "app=web", do: crash}`, or `unready`, `ready`, `delete` and `evict`. `namespace` is `default` if it is left out, and `count`
@@ -9,6 +10,7 @@
 //! - `{controller: deployment, crashAfterWrites: 3}`: it crashes and restarts after three more writes.
 //! - `{controller: deployment, watchDelay: 500ms}`: it notices changes so much later.
 
+use super::cluster::read_node_groups;
 use super::image::read_image;
 use super::parse::{ScenarioError, controller, document, duration, fail, object, one_of, text_of};
 use crate::command::ScenarioInjection;
@@ -18,7 +20,7 @@ use rollscope_api::value::{Data, Value};
 use rollscope_cluster::injection::{Injection, PodAction};
 use rollscope_words::key;
 
-const KINDS: [&str; 4] = ["node", "image", "pods", "controller"];
+const KINDS: [&str; 5] = ["node", "nodes", "image", "pods", "controller"];
 
 pub fn parse_injection(text: &str) -> Result<ScenarioInjection, ScenarioError> {
     read_injection(&document(text)?)
@@ -33,6 +35,7 @@ pub(super) fn read_injection(value: &Value) -> Result<ScenarioInjection, Scenari
             let down = one_of(&members["state"], &[("down", true), ("up", false)])?;
             Injection::Node { name: text_of(&members["node"])?, down }
         }
+        ["nodes"] => Injection::Nodes(read_node_groups(&object(value, &["nodes"], &[])?["nodes"], &[])?),
         ["controller"] => read_controller(value)?,
         ["image"] => {
             let members = object(value, &["image", "becomes"], &["also"])?;
@@ -40,7 +43,7 @@ pub(super) fn read_injection(value: &Value) -> Result<ScenarioInjection, Scenari
             Injection::Image { name: text_of(&members["image"])?, becomes: read_image(&members["becomes"])?, also_starting }
         }
         ["pods"] => read_pods(value)?,
-        _ => return fail(value, key("an injection has one of node, image, pods and controller")),
+        _ => return fail(value, key("an injection has one of node, nodes, image, pods and controller")),
     };
     let mut text = String::new();
     write_in_order(value, &mut text);

@@ -75,11 +75,14 @@ pub fn parse(text: &str, file: Option<&str>) -> Result<Scenario, ScenarioError> 
     };
     let until = duration(&members["until"])?;
     let mut steps = read_steps(&members["steps"], until)?;
+    let mut nodes = config.nodes;
     for (step, item) in steps.iter_mut().zip(members["steps"].items()) {
         let (Command::Inject(injection), Some(written)) = (&mut step.command, item.get("inject")) else { continue };
         match &mut injection.injection {
-            Injection::Node { name, .. } if (1..=config.nodes).any(|number| *name == format!("node-{number}")) => config.nodes_fail = true,
+            Injection::Node { name, .. } if (1..=nodes).any(|number| *name == format!("node-{number}")) => config.nodes_fail = true,
             Injection::Node { name, .. } => return fail(written, Hint::new("there is no {}", &[name])),
+            Injection::Nodes(groups) if config.has_capacity() => nodes = nodes.max(groups.iter().map(|group| group.count).sum()),
+            Injection::Nodes(_) => return fail(written, key("this needs a list of nodes in cluster")),
             Injection::Image { becomes, .. } => fit_to_kubelet(becomes, written.get("becomes").unwrap_or(written), config.kubelet)?,
             _ => {}
         }

@@ -119,9 +119,10 @@ impl Engine {
 
     fn starts_of(&self, object: &ManifestObject) -> Vec<ImageStart> {
         let Some(main) = object.main_container(self.branch().config().main_container) else { return Vec::new() };
-        let (behaviour, source) = self.branch().image_behaviour(main);
+        let is_detailed = self.branch().config().is_detailed();
         let starts = object.containers.iter().map(|container| {
-            let is_main = std::ptr::eq(container, main);
+            let is_main = is_detailed || std::ptr::eq(container, main);
+            let (behaviour, source) = self.branch().image_behaviour(if is_main { container } else { main });
             ImageStart {
                 line: container.image_at.line,
                 image: if is_main { container.image.clone() } else { String::new() },

@@ -8,6 +8,7 @@ use rollscope_playground::branch::Branch;
 use rollscope_playground::chart::{Chart, ShownTime, chart, time_axis};
 use rollscope_playground::command::{Command, Input};
 use rollscope_playground::experiment::Experiment;
+use rollscope_playground::failures::Injection;
 use rollscope_playground::headline::headline;
 use rollscope_playground::records::Moment;
 use rollscope_playground::series::Sample;
@@ -186,7 +187,7 @@ pub(super) fn branches(experiment: &Experiment) -> Vec<BranchView> {
 /// The name of a command that is still to come: `apply v3`, `rollout undo`.
 pub(crate) fn planned_label(command: &Command) -> String {
     match command {
-        Command::Apply(manifest) if !manifest.is_only("ResourceQuota") => {
+        Command::Apply(manifest) if !manifest.is_auxiliary() => {
             tf("apply {}", &[&manifest.main_image("").map(version).unwrap_or_default()]).trim_end().to_string()
         }
         Command::Inject(injection) => injection_label(&injection.text),
@@ -199,6 +200,10 @@ fn label(branch: &Branch, input: &Input, deployment: &str) -> (String, MarkKind)
     let command = &input.command;
     match command {
         Command::Apply(manifest) if manifest.is_only("ResourceQuota") => (t("quota").to_string(), MarkKind::Failure),
+        Command::Apply(manifest) if manifest.is_assumed() => (t("assumed").to_string(), MarkKind::Command),
+        Command::Inject(injection) if matches!(injection.injection, Injection::Nodes(_)) => {
+            (injection_label(&injection.text), MarkKind::Command)
+        }
         Command::Inject(injection) => match start_up_label(&injection.injection) {
             Some(label) => (label, MarkKind::Command),
             None => (injection_label(&injection.text), MarkKind::Failure),

@@ -106,6 +106,7 @@ pub(crate) fn injection_label(text: &str) -> String {
         Injection::Controller { controller, stopped: true } => tf("{} controller stopped", &[&controller.kind()]),
         Injection::Controller { controller, stopped: false } => tf("{} controller runs", &[&controller.kind()]),
         Injection::Image { name, becomes, .. } => format!("{} {}", without_registry(&name), describe(&becomes)),
+        Injection::Nodes(groups) => tf("{} nodes", &[&groups.iter().map(|group| group.count).sum::<u32>()]),
         Injection::Pods { count, action, .. } => {
             let what = match action {
                 PodAction::Crash => key("{} crash"),
