@@ -20,6 +20,7 @@ mod manifest_completion;
 mod parity;
 mod pasted_manifests;
 mod pictures;
+mod pod_views;
 mod random;
 mod scenarios;
 mod simulation;

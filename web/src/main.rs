@@ -21,7 +21,7 @@ fn main() {}
 #[wasm_bindgen]
 pub fn run() {
     reserve_heap();
-    browser::dom::insert_first(&components::tiles());
+    browser::dom::insert_first(&rollscope_figure::glyphs::sprite());
     browser::dom::insert_first(components::SPRITE);
     browser::translations::load(app::Settings::read().language, || {
         if needs_documentation() {

@@ -23,6 +23,18 @@ pub enum BarKind {
     Terminating,
 }
 
+impl BarKind {
+    pub fn of(state: PodState) -> BarKind {
+        match state {
+            PodState::Available => BarKind::Available,
+            PodState::Ready => BarKind::Ready,
+            PodState::Starting | PodState::Pending | PodState::Unknown => BarKind::Hollow,
+            PodState::Blocked | PodState::CrashLoop | PodState::PullFails => BarKind::Trouble,
+            PodState::Terminating => BarKind::Terminating,
+        }
+    }
+}
+
 /// Returns the available Pods of each ReplicaSet.
 pub fn available_bars(deployment: &DeploymentView) -> Vec<Bar<'_>> {
     let counts = deployment.replica_sets.iter().map(|rs| (rs, rs.count(PodState::Available), BarKind::Available));
@@ -32,13 +44,8 @@ pub fn available_bars(deployment: &DeploymentView) -> Vec<Bar<'_>> {
 /// Returns the Pods of each ReplicaSet by state. Terminating Pods are set apart, because neither bound counts them.
 pub fn pod_bars(deployment: &DeploymentView) -> Vec<Bar<'_>> {
     let counts = deployment.replica_sets.iter().flat_map(|rs| {
-        let count = |states: &[PodState]| states.iter().map(|state| rs.count(*state)).sum();
-        [
-            (rs, count(&[PodState::Available]), BarKind::Available),
-            (rs, count(&[PodState::Ready]), BarKind::Ready),
-            (rs, count(&[PodState::Starting, PodState::Pending, PodState::Unknown]), BarKind::Hollow),
-            (rs, count(&[PodState::PullFails, PodState::CrashLoop]), BarKind::Trouble),
-        ]
+        let count = |kind| rs.pods.iter().filter(|pod| BarKind::of(pod.state) == kind).count() as u32;
+        [BarKind::Available, BarKind::Ready, BarKind::Hollow, BarKind::Trouble].map(|kind| (rs, count(kind), kind))
     });
     let beyond = deployment.pods.max(deployment.ceiling.as_ref().map_or(0, |ceiling| ceiling.at));
     let terminating = deployment.replica_sets.iter().map(|rs| (rs, rs.terminating, BarKind::Terminating));

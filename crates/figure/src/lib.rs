@@ -9,7 +9,7 @@ mod canvas;
 mod chart;
 pub mod element;
 pub mod film;
-mod glyphs;
+pub mod glyphs;
 mod lanes;
 mod legend;
 pub mod parts;

@@ -1,5 +1,6 @@
 //! Where everything stands. A plan holds for several moments, so that nothing jumps while time runs.
 
+use crate::glyphs::LEGEND;
 use crate::scale::Scale;
 use crate::text::{BODY, BODY_STRONG, COUNT, SMALL, SMALL_STRONG};
 use crate::verdict::verdict;
@@ -83,18 +84,6 @@ pub(crate) struct Lane {
     /// At some moment, Pods fail.
     pub(crate) has_trouble: bool,
 }
-
-/// The order of the legend: the most frequent states come first, and the one with an explanation last.
-const LEGEND: [PodState; 8] = [
-    PodState::Available,
-    PodState::Starting,
-    PodState::Terminating,
-    PodState::Pending,
-    PodState::CrashLoop,
-    PodState::PullFails,
-    PodState::Unknown,
-    PodState::Ready,
-];
 
 /// Returns how many places the Pods of a ReplicaSet take. One before the terminating Pods stays empty.
 pub(crate) fn places(rs: &ReplicaSetView) -> usize {
@@ -227,5 +216,7 @@ fn verdict_width(moments: &[DeploymentView], language: Language) -> f64 {
 
 fn states(moments: &[DeploymentView]) -> Vec<PodState> {
     let replica_sets = || moments.iter().flat_map(|moment| &moment.replica_sets);
-    LEGEND.into_iter().filter(|state| replica_sets().any(|rs| rs.count(*state) > 0)).collect()
+    // The state with an explanation comes last, where it leaves no gap in a line.
+    let order = LEGEND.into_iter().filter(|state| *state != PodState::Ready).chain([PodState::Ready]);
+    order.filter(|state| replica_sets().any(|rs| rs.count(*state) > 0)).collect()
 }

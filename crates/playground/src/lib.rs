@@ -8,6 +8,7 @@
 pub mod forecast;
 mod format;
 pub mod measure;
+mod pod_columns;
 mod pod_state;
 mod refusal;
 mod rollout;

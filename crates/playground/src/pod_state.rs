@@ -2,11 +2,12 @@
 //!
 //! Combines what the API spreads over phase, conditions, container states, deletion timestamp and node.
 
-use rollscope_api::pod::{ContainerState, Pod, PodPhase};
+use rollscope_api::pod::{ContainerState, ContainerStatus, Pod};
 use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::kubelet::{Container, Exit, Role};
+use rollscope_cluster::scheduler::Filter;
 use rollscope_cluster::time::SimTime;
 use rollscope_words::Language;
-use std::borrow::Cow;
 
 /// State of a Pod that has not ended. Pods are drawn in the order of these variants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,9 +20,11 @@ pub enum PodState {
     /// Not assigned to a node yet.
     #[default]
     Pending,
-    /// A container exits again and again.
+    /// A Secret, a ConfigMap or a claim is missing, or another Pod holds its volume.
+    Blocked,
+    /// A container exits again and again, by itself or because a probe fails.
     CrashLoop,
-    /// An image cannot be pulled.
+    /// An image cannot be pulled, or its name is invalid.
     PullFails,
     /// Its node is gone or not ready.
     Unknown,
@@ -30,11 +33,12 @@ pub enum PodState {
 }
 
 impl PodState {
-    pub const ALL: [PodState; 8] = [
+    pub const ALL: [PodState; 9] = [
         PodState::Available,
         PodState::Ready,
         PodState::Starting,
         PodState::Pending,
+        PodState::Blocked,
         PodState::CrashLoop,
         PodState::PullFails,
         PodState::Unknown,
@@ -47,6 +51,7 @@ impl PodState {
             PodState::Ready => language.word("ready"),
             PodState::Starting => language.word("starting"),
             PodState::Pending => language.word("pending"),
+            PodState::Blocked => language.word("waits for config or volume"),
             PodState::CrashLoop => language.word("crash loop"),
             PodState::PullFails => language.word("image pull fails"),
             PodState::Unknown => language.word("unknown, node lost"),
@@ -54,29 +59,32 @@ impl PodState {
         }
     }
 
+    /// Returns whether something keeps a container from running.
+    pub fn is_trouble(self) -> bool {
+        matches!(self, PodState::Blocked | PodState::CrashLoop | PodState::PullFails)
+    }
+
     /// Returns `None` for a Pod that has succeeded or failed: its ReplicaSet has replaced it.
     pub(crate) fn of(pod: &Pod, cluster: &Cluster, min_ready_seconds: u32) -> Option<PodState> {
         if pod.metadata.deletion_timestamp.is_some() {
             return Some(PodState::Terminating);
         }
-        if matches!(pod.status.phase, PodPhase::Succeeded | PodPhase::Failed) {
+        if pod.has_ended() {
             return None;
         }
         if pod.node_name.is_empty() {
-            return Some(PodState::Pending);
+            return Some(if waits_for_claim(pod, cluster) { PodState::Blocked } else { PodState::Pending });
         }
         if cluster.store().node(&pod.node_name).is_none_or(|node| !node.is_ready()) {
             return Some(PodState::Unknown);
         }
-        Some(match container_failure(pod) {
-            Some("ErrImagePull" | "ImagePullBackOff") => PodState::PullFails,
-            Some(_) => PodState::CrashLoop,
-            None => match seconds_until_available(pod, min_ready_seconds, cluster.now()) {
-                Some(0) => PodState::Available,
-                Some(_) => PodState::Ready,
-                None => PodState::Starting,
-            },
-        })
+        Some(container_failure(pod).unwrap_or_else(|| match seconds_until_available(pod, min_ready_seconds, cluster.now()) {
+            Some(0) => PodState::Available,
+            Some(_) => PodState::Ready,
+            None if cluster.kubelets().waits_for_volume(pod.metadata.uid) => PodState::Blocked,
+            None if cluster.kubelets().containers(pod.metadata.uid).iter().any(|it| is_looping(it, cluster.now())) => PodState::CrashLoop,
+            None => PodState::Starting,
+        }))
     }
 }
 
@@ -91,28 +99,35 @@ pub(crate) fn available_at(ready_since: SimTime, min_ready_seconds: u32) -> SimT
     SimTime(ready_since.0 + u64::from(min_ready_seconds) * 1_000_000_000)
 }
 
-/// Returns the reason why a container of the Pod cannot run, such as `CrashLoopBackOff`.
-pub(crate) fn container_failure(pod: &Pod) -> Option<&str> {
-    let mut reasons = pod.status.container_statuses.iter().map(|status| reason(&status.state));
-    reasons.find(|reason| matches!(*reason, "ErrImagePull" | "ImagePullBackOff" | "CrashLoopBackOff" | "Error"))
+/// Returns the trouble of the first container that the Pod's status shows as unable to run.
+pub(crate) fn container_failure(pod: &Pod) -> Option<PodState> {
+    let of_container = |status: &ContainerStatus, may_complete: &dyn Fn() -> bool| match &status.state {
+        ContainerState::Waiting { reason, .. } => match *reason {
+            "ErrImagePull" | "ImagePullBackOff" | "InvalidImageName" | "ErrImageNeverPull" => Some(PodState::PullFails),
+            "CrashLoopBackOff" | "PostStartHookError" => Some(PodState::CrashLoop),
+            "CreateContainerConfigError" => Some(PodState::Blocked),
+            _ => None,
+        },
+        ContainerState::Terminated(ended) => (ended.exit_code != 0 || !may_complete()).then_some(PodState::CrashLoop),
+        ContainerState::Running { .. } => None,
+    };
+    let is_job = || matches!(pod.spec.value().text("restartPolicy"), "Never" | "OnFailure");
+    // Of the containers that have ended, only a plain init container that has completed is ready.
+    let of_init = pod.status.init_container_statuses.iter().find_map(|status| of_container(status, &|| status.ready));
+    of_init.or_else(|| pod.status.container_statuses.iter().find_map(|status| of_container(status, &is_job)))
 }
 
-/// Returns the STATUS that `kubectl get pods` prints. Leaves out init containers.
-pub(crate) fn pod_status(pod: &Pod) -> Cow<'static, str> {
-    if pod.metadata.deletion_timestamp.is_some() {
-        return Cow::Borrowed("Terminating");
-    }
-    let not_running = pod.status.container_statuses.iter().map(|status| reason(&status.state)).find(|reason| *reason != "Running");
-    match not_running.filter(|reason| !reason.is_empty()) {
-        Some(reason) => Cow::Owned(reason.to_string()),
-        None => Cow::Borrowed(pod.status.phase.as_str()),
-    }
+/// Returns whether an unready container is between two failures. Its status says `Running` then, like that of one that starts normally.
+fn is_looping(container: &Container, now: SimTime) -> bool {
+    let Some(run) = container.runs.last().filter(|_| !container.status().ready) else { return false };
+    let exits_again = run.exit.is_some_and(|(_, exit)| exit != Exit::Completed || container.spec.role != Role::Init);
+    let fails_probes = !run.listens(now) || run.hangs.as_ref().is_some_and(|hangs| now < hangs.end);
+    let earlier = container.run(run.number - 1);
+    run.killed_by.is_some() || earlier.is_some_and(|earlier| exits_again || (earlier.killed_by.is_some() && fails_probes))
 }
 
-fn reason(state: &ContainerState) -> &str {
-    match state {
-        ContainerState::Waiting { reason, .. } => reason,
-        ContainerState::Terminated(terminated) => terminated.reason,
-        ContainerState::Running { .. } => "Running",
-    }
+/// Returns whether the scheduler refuses a Pod because its claim is missing or in use.
+fn waits_for_claim(pod: &Pod, cluster: &Cluster) -> bool {
+    let placement = cluster.scheduler().placement(pod.metadata.uid);
+    placement.is_some_and(|it| it.refusals().any(|refusal| matches!(refusal.filter, Filter::MissingClaim | Filter::ClaimInUse)))
 }

@@ -2,12 +2,14 @@
 //!
 //! Records are made from the changes of each step or input, so every record knows its moment.
 
-use crate::pod_state::{container_failure, pod_status};
+use crate::pod_columns::pod_status;
+use crate::pod_state::container_failure;
 use crate::rollout::is_condition_good;
 use ecow::{EcoString, eco_format};
 use rollscope_api::deployment::DeploymentCondition;
+use rollscope_api::event::Event;
 use rollscope_api::meta::{ObjectMeta, Uid};
-use rollscope_api::pod::Pod;
+use rollscope_api::pod::{ContainerState, ContainerStatus, Pod};
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::object::Object;
 use rollscope_cluster::time::SimTime;
@@ -41,6 +43,8 @@ pub enum RecordKind {
         message: EcoString,
         /// How often it had been recorded by then.
         count: u32,
+        /// The scheduler or a kubelet reports normal progress. Each Pod has four such Events or more.
+        is_routine: bool,
     },
     /// The status or reason of a condition changed.
     Condition {
@@ -61,9 +65,13 @@ pub enum RecordKind {
 }
 
 impl Record {
-    /// Returns whether `next_event` and `previous_event` stop here. They skip Events of the API, because there are too many.
+    /// Returns whether `next_event` and `previous_event` stop here. They skip most Events of the API, because there are too many.
     pub(crate) fn is_stop(&self) -> bool {
-        !matches!(self.kind, RecordKind::Event { .. })
+        match self.kind {
+            // The status of a Pod does not show that it waits for a volume.
+            RecordKind::Event { reason, count, .. } => count == 1 && matches!(reason, "FailedMount" | "FailedAttachVolume"),
+            _ => true,
+        }
     }
 }
 
@@ -76,10 +84,12 @@ pub(crate) fn records(changes: &[Change], at: SimTime, moment: Moment) -> Vec<Re
             push(named("Pod", &pod.metadata), RecordKind::Trouble { status: pod_status(pod).into() });
         }
         match (&change.old, &change.new) {
+            (Some(Object::Event(old)), Some(Object::Event(new))) if is_mere_repetition(old, new) => {}
             (_, Some(Object::Event(event))) => {
                 let object = eco_format!("{} {}", event.involved_object.kind, event.involved_object.name);
                 let (warning, count) = (event.kind == "Warning", event.count.max(1) as u32);
-                push(object, RecordKind::Event { warning, reason: event.reason, message: event.message.clone(), count });
+                let is_routine = !warning && is_from_scheduler_or_node(event);
+                push(object, RecordKind::Event { warning, reason: event.reason, message: event.message.clone(), count, is_routine });
             }
             (old, Some(Object::Deployment(new))) => {
                 let old = match old {
@@ -102,12 +112,31 @@ pub(crate) fn records(changes: &[Change], at: SimTime, moment: Moment) -> Vec<Re
     records
 }
 
+/// A failing probe repeats its Event for ever. So a Pod's Event gets another record only when its count reaches 2, 4, 8 and so on.
+fn is_mere_repetition(old: &Event, new: &Event) -> bool {
+    is_from_scheduler_or_node(new) && old.count.checked_ilog2() == new.count.checked_ilog2()
+}
+
+/// The only other Event about a Pod is that of its eviction.
+fn is_from_scheduler_or_node(event: &Event) -> bool {
+    event.involved_object.kind == "Pod" && event.reason != "TaintManagerEviction"
+}
+
 /// Returns the changed Pod if it just became unready, or if one of its containers just failed. Ignores Pods that are being deleted.
 pub(crate) fn newly_failing_pod(change: &Change) -> Option<&Pod> {
     let (Some(Object::Pod(old)), Some(Object::Pod(new))) = (&change.old, &change.new) else { return None };
     let container_failed = container_failure(new).is_some() && container_failure(old).is_none();
     let became_unready = old.ready_since().is_some() && new.ready_since().is_none();
-    (new.metadata.deletion_timestamp.is_none() && (container_failed || became_unready)).then_some(new)
+    (new.metadata.deletion_timestamp.is_none() && (container_failed || became_unready || was_killed_by_probe(old, new))).then_some(new)
+}
+
+/// The kubelet stops such a container and starts it again in one sync, so its status goes from one run straight to the next.
+fn was_killed_by_probe(old: &Pod, new: &Pod) -> bool {
+    let any = |old: &[ContainerStatus], new: &[ContainerStatus]| {
+        old.iter().zip(new).any(|(old, new)| old.restart_count < new.restart_count && matches!(old.state, ContainerState::Running { .. }))
+    };
+    let (old, new) = (&old.status, &new.status);
+    any(&old.container_statuses, &new.container_statuses) || any(&old.init_container_statuses, &new.init_container_statuses)
 }
 
 fn named(kind: &str, metadata: &ObjectMeta) -> EcoString {

@@ -9,6 +9,7 @@ pub(crate) enum RecordsAction {
     Filter(String),
     /// Shows or hides the rows of the future.
     ToggleFuture,
+    ToggleRoutine,
     ShowMore,
     /// Opens or closes the YAML of an object, given by its kind and key.
     ToggleYaml(String, String),
@@ -28,6 +29,7 @@ impl App {
             }
             RecordsAction::Filter(filter) => choices.filter = filter,
             RecordsAction::ToggleFuture => choices.shows_future = !choices.shows_future,
+            RecordsAction::ToggleRoutine => choices.shows_routine = !choices.shows_routine,
             RecordsAction::ShowMore => choices.show_more(),
             RecordsAction::ToggleYaml(kind, key) => {
                 let object = Some((kind, key));

@@ -1,6 +1,7 @@
 //! A Pod on the stage: outline, pattern and colour show its state.
 
 use crate::words::{language, t, tf};
+use rollscope_figure::glyphs;
 use rollscope_playground::view::{PodState, PodView};
 use yew::prelude::*;
 
@@ -38,33 +39,15 @@ impl Size {
     }
 }
 
-/// The name of a state's drawing in `sprite.svg`.
-pub(crate) fn glyph(state: PodState) -> &'static str {
-    match state {
-        PodState::Available => "available",
-        PodState::Ready => "ready",
-        PodState::Starting => "starting",
-        PodState::Pending => "pending",
-        PodState::Terminating => "terminating",
-        PodState::CrashLoop => "crash",
-        PodState::PullFails => "pull",
-        PodState::Unknown => "lost",
-    }
-}
-
 /// The class of a state's colour; `None` for the ReplicaSet's colour.
-pub(crate) fn tint(state: PodState) -> Option<&'static str> {
-    match state {
-        PodState::CrashLoop | PodState::PullFails => Some("fault"),
-        PodState::Pending | PodState::Unknown => Some("grey"),
-        _ => None,
-    }
+fn tint(state: PodState) -> Option<&'static str> {
+    glyphs::colour(state).map(|colour| colour.class)
 }
 
 /// Draws a state, as in the legend.
 pub(crate) fn sample(state: PodState) -> Html {
     html! {
-        <svg class={classes!("pod", tint(state))} aria-hidden="true"><use href={format!("#g-{}", glyph(state))} /></svg>
+        <svg class={classes!("pod", tint(state))} aria-hidden="true"><use href={format!("#g-{}", glyphs::name(state))} /></svg>
     }
 }
 
@@ -113,7 +96,7 @@ pub(crate) fn cell(cell: Cell<'_>) -> Html {
         cell.is_current.then_some("current"),
         cell.is_dim.then_some("dim")
     );
-    let name = glyph(pod.state);
+    let name = glyphs::name(pod.state);
     let inside = match pod.seconds_left {
         Some(left) => gauge(left, cell.min_ready_seconds, size),
         None => html! { <use href={format!("#g-{name}")} /> },
@@ -129,14 +112,12 @@ pub(crate) fn cell(cell: Cell<'_>) -> Html {
 /// Draws a square that fills from below during minReadySeconds, with the seconds that are left.
 fn gauge(left: u32, of: u32, size: Size) -> Html {
     let of = of.max(left).max(1);
-    let height = 16.0 * f64::from(of - left) / f64::from(of);
+    let (width, height) = glyphs::gauge_size(left, of, size == Size::Large);
     let (y, high) = (format!("{:.1}", 20.0 - height), format!("{height:.1}"));
-    // Beside the number, the gauge is narrow.
-    let width = if size == Size::Large { "5" } else { "16" };
     html! {
         <>
             <rect x="3" y="3" width="18" height="18" rx="2.5" fill="none" stroke="currentColor" stroke-width="2" />
-            <rect x="4" {y} {width} height={high} fill="currentColor" />
+            <rect x="4" {y} width={width.to_string()} height={high} fill="currentColor" />
             if size == Size::Large {
                 <text x="14.8" y="16.4" class={(left > 99).then_some("long")}>{ left }</text>
             } else if left == of {

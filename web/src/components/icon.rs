@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// All drawings of the page, to be inserted once.
+/// All icons of the page, to be inserted once.
 pub(crate) const SPRITE: &str = include_str!("sprite.svg");
 
 /// Draws an icon. Screen readers ignore it, so its button needs a label.

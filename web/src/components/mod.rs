@@ -59,7 +59,6 @@ pub(crate) use share::{COPY_LINK_ID, SHARE_ID, SHARED_TEXT_ID, Share};
 pub(crate) use stage::Stage;
 pub(crate) use staggered::Staggered;
 pub(crate) use terminal::{INPUT_ID, OUTPUT_ID, Terminal};
-pub(crate) use tiles::tiles;
 pub(crate) use time::{PLAY_ID, Time};
 pub(crate) use timeline::Timeline;
 pub(crate) use top_bar::{LANGUAGE_ID, TopBar};

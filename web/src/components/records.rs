@@ -68,6 +68,13 @@ fn records(view: &RecordsView, rows: &[RecordRow], act: &Callback<Action>) -> Ht
                     <span class="note">{ tf("{} later", &[&view.future_count]) }</span>
                 </button>
             }
+            if view.routine_count > 0 {
+                <button type="button" class="rows-button" aria-expanded={view.choices.shows_routine.to_string()}
+                    onclick={act.reform(|_: MouseEvent| Action::Records(RecordsAction::ToggleRoutine))}>
+                    { if view.choices.shows_routine { t("Hide routine Events of Pods") } else { t("Show routine Events of Pods") } }
+                    <span class="note">{ view.routine_count }</span>
+                </button>
+            }
             if view.rows.is_empty() {
                 <p class="blank">{ if is_filtered { t("Nothing fits the filter.") } else { t("None yet.") } }</p>
             } else {

@@ -1,17 +1,14 @@
 //! Very many Pods as one drawing. Consecutive Pods in the same state are one shape that is filled with tiles, so that a thousand Pods need
 //! only a few elements. The Pod under the pointer is computed from its position.
 
-use super::cell::{Size, glyph, tint};
+use super::cell::Size;
 use super::fit::pitch;
 use crate::browser::room::Room;
+use rollscope_figure::glyphs::{self, TILE as SIDE, TILE_PITCH as PITCH};
 use rollscope_playground::view::{PodState, PodView};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use yew::prelude::*;
-
-/// The distance from tile to tile and the side of a tile, in units of the drawing.
-const PITCH: f64 = 10.5;
-const SIDE: f64 = 9.0;
 
 /// Places in rows. One place before the terminating Pods is empty.
 #[derive(Clone, Copy)]
@@ -84,11 +81,11 @@ pub(crate) fn draw_tiles(pods: &[PodView], grid: Grid, hue: u8, marks: Marks<'_>
     let (width, height) = (grid.columns as f64 * PITCH, grid.rows() as f64 * PITCH);
     let runs = runs(pods, |pod| pod.state).into_iter().map(|(from, to)| {
         let state = pods[from].state;
-        let tile = if tint(state).is_some() { format!("url(#t-{})", glyph(state)) } else { format!("url(#t-{}-{hue})", glyph(state)) };
+        let tile = format!("url(#{})", glyphs::tile_id(state, hue));
         let mut path = String::new();
         grid.outline(&mut path, from, to, 0.0);
         let dim = marks.marked.is_some_and(|marked| marked != state).then_some("dim");
-        html! { <path key={glyph(state)} class={classes!(dim)} fill={tile} d={path} data-state={glyph(state)} data-count={(to - from).to_string()} /> }
+        html! { <path key={glyphs::name(state)} class={classes!(dim)} fill={tile} d={path} data-state={glyphs::name(state)} data-count={(to - from).to_string()} /> }
     });
     let ring = |class: &'static str, is_in: &dyn Fn(&PodView) -> bool| {
         let mut path = String::new();
@@ -126,26 +123,6 @@ fn runs<T: PartialEq>(pods: &[PodView], property: impl Fn(&PodView) -> T) -> Vec
         }
     }
     runs
-}
-
-/// The tiles as SVG patterns: each state in each hue, unless it has a colour of its own.
-pub(crate) fn tiles() -> String {
-    let tile = |name: &str, id: &str, class: &str, colour: &str| {
-        format!(
-            "<pattern id=\"t-{id}\" width=\"{PITCH}\" height=\"{PITCH}\" patternUnits=\"userSpaceOnUse\"><g class=\"{class}\" style=\"color:var({colour})\">\
-             <use href=\"#s-{name}\" width=\"{SIDE}\" height=\"{SIDE}\"/></g></pattern>"
-        )
-    };
-    let mut tiles = String::from("<svg width=\"0\" height=\"0\" style=\"position:absolute\" aria-hidden=\"true\"><defs>");
-    for state in PodState::ALL {
-        let name = glyph(state);
-        match tint(state) {
-            Some("fault") => tiles.push_str(&tile(name, name, "", "--fault")),
-            Some(_) => tiles.push_str(&tile(name, name, "", "--ink-3")),
-            None => (1..=5).for_each(|hue| tiles.push_str(&tile(name, &format!("{name}-{hue}"), &format!("hue-{hue}"), "--hue"))),
-        }
-    }
-    tiles + "</defs></svg>"
 }
 
 #[cfg(test)]

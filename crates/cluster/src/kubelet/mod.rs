@@ -85,6 +85,11 @@ impl Kubelets {
         if let Pods::Detailed(pods) = &self.pods { pods.containers(pod) } else { &[] }
     }
 
+    /// Returns whether a volume of a Pod was tried in vain and is not mounted yet.
+    pub fn waits_for_volume(&self, pod: Uid) -> bool {
+        matches!(&self.pods, Pods::Detailed(pods) if pods.waits_for_volume(pod))
+    }
+
     /// Returns how containers of an image behave that start now.
     pub fn image_behaviour(&self, image: &str) -> ImageBehaviour {
         ImageBehaviour::clone(&self.images.behaviour(image))

@@ -1,7 +1,8 @@
 //! Builds the view of a Pod.
 
 use super::PodView;
-use crate::pod_state::{PodState, pod_status, seconds_until_available};
+use crate::pod_columns::{pod_restarts, pod_status};
+use crate::pod_state::{PodState, seconds_until_available};
 use rollscope_api::pod::Pod;
 use rollscope_cluster::cluster::Cluster;
 
@@ -13,7 +14,7 @@ pub(crate) fn pod_view(cluster: &Cluster, pod: &Pod, min_ready_seconds: u32, cho
         state,
         node: pod.node_name.clone(),
         seconds_left: seconds_until_available(pod, min_ready_seconds, cluster.now()).filter(|_| state == PodState::Ready),
-        restarts: pod.status.container_statuses.iter().map(|status| status.restart_count.max(0) as u32).sum(),
+        restarts: pod_restarts(pod),
         status: pod_status(pod),
         chosen,
     })

@@ -67,7 +67,10 @@ fn created_or_deleted(step: &Step, pod: &ObjectMeta) -> bool {
 }
 
 fn trouble(pods: &[PodView], language: Language) -> Option<String> {
-    let failing: Vec<&PodView> = pods.iter().filter(|pod| matches!(pod.state, PodState::PullFails | PodState::CrashLoop)).collect();
+    let failing: Vec<&PodView> = pods.iter().filter(|pod| pod.state.is_trouble()).collect();
     let first = failing.first()?;
-    Some(language.say("{}: {}", &[&pod_count(failing.len() as u32, language), &first.status]))
+    // STATUS does not name the trouble while a Pod waits for a volume, or runs between two failures.
+    let is_named = !matches!(&*first.status, "Pending" | "ContainerCreating" | "Running") && !first.status.contains('/');
+    let reason = if is_named { &first.status } else { first.state.word(language) };
+    Some(language.say("{}: {}", &[&pod_count(failing.len() as u32, language), &reason]))
 }

@@ -18,7 +18,7 @@ pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[Replica
     let new = replica_sets.iter().find(|rs| rs.is_new)?;
     let object = cluster.store().replica_set(&format!("{}/{}", d.metadata.namespace, new.name))?;
     let refused = refusal(cluster, object);
-    if new.trouble.is_none() && !is_late && refused.is_none() {
+    if new.count(PodState::PullFails) + new.count(PodState::CrashLoop) == 0 && !is_late && refused.is_none() {
         return None;
     }
     let tag = &new.tag;

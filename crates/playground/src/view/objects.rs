@@ -1,6 +1,6 @@
 //! A table of all objects of the cluster, whatever their kind. Leaves out Events, which have a list of their own.
 
-use crate::pod_state::pod_status;
+use crate::pod_columns::pod_status;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;

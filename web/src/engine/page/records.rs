@@ -37,13 +37,22 @@ pub(crate) struct RecordsChoices {
     pub filter: String,
     pub most_rows: usize,
     pub shows_future: bool,
+    /// Routine Events of Pods are shown even without a filter.
+    pub shows_routine: bool,
     /// Kind and key of the object whose YAML is open.
     pub open: Option<(String, String)>,
 }
 
 impl Default for RecordsChoices {
     fn default() -> RecordsChoices {
-        RecordsChoices { list: RecordsList::Events, filter: String::new(), most_rows: ROWS, shows_future: false, open: None }
+        RecordsChoices {
+            list: RecordsList::Events,
+            filter: String::new(),
+            most_rows: ROWS,
+            shows_future: false,
+            shows_routine: false,
+            open: None,
+        }
     }
 }
 
@@ -85,6 +94,8 @@ pub(crate) struct RecordsView {
     pub count: usize,
     /// All rows of the future.
     pub future_count: usize,
+    /// Routine Events of Pods until now, shown or not. 0 while there is a filter.
+    pub routine_count: usize,
     /// Rows until now that are not shown.
     pub hidden_count: usize,
 }
@@ -98,8 +109,11 @@ pub(super) fn records(branch: &Branch, choices: RecordsChoices, explained_step: 
         return RecordsView { choices, objects, yaml, count, hidden_count, ..RecordsView::default() };
     }
     let now = branch.moment();
-    let filter = choices.filter.to_lowercase();
-    let matches = |record: &&Record| is_in_list(record, choices.list) && (filter.is_empty() || contains(record, &filter));
+    let filter = &choices.filter;
+    let is_routine = |record: &&Record| matches!(record.kind, RecordKind::Event { is_routine: true, .. });
+    let is_wanted =
+        |record: &&Record| if filter.is_empty() { choices.shows_routine || !is_routine(record) } else { contains(record, filter) };
+    let matches = |record: &&Record| is_in_list(record, choices.list) && is_wanted(record);
     let records = branch.records();
     let (past, future) = records.split_at(records.partition_point(|record| record.moment <= now));
     let row = |record: &Record| row(record, record.moment > now, explained_step);
@@ -111,7 +125,8 @@ pub(super) fn records(branch: &Branch, choices: RecordsChoices, explained_step: 
     }
     rows.extend(past.iter().rev().filter(matches).take(choices.most_rows).map(row));
     let hidden_count = count.saturating_sub(choices.most_rows);
-    RecordsView { choices, rows, count, future_count, hidden_count, ..RecordsView::default() }
+    let routine_count = if filter.is_empty() && choices.list == RecordsList::Events { past.iter().filter(is_routine).count() } else { 0 };
+    RecordsView { choices, rows, count, future_count, routine_count, hidden_count, ..RecordsView::default() }
 }
 
 fn is_in_list(record: &Record, list: RecordsList) -> bool {
@@ -121,9 +136,9 @@ fn is_in_list(record: &Record, list: RecordsList) -> bool {
     )
 }
 
-/// Ignores the case of the record. `text` must be in lower case.
+/// Ignores case, without copying the texts of many thousands of records. `text` must not be empty.
 fn contains(record: &Record, text: &str) -> bool {
-    let has = |part: &str| part.to_lowercase().contains(text);
+    let has = |part: &str| part.as_bytes().windows(text.len()).any(|window| window.eq_ignore_ascii_case(text.as_bytes()));
     let is_in_record = match &record.kind {
         RecordKind::Event { reason, message, .. } => has(reason) || has(message),
         RecordKind::Condition { kind, status, reason, message, .. } => has(kind) || has(status) || has(reason) || has(message),
@@ -134,7 +149,7 @@ fn contains(record: &Record, text: &str) -> bool {
 
 fn row(record: &Record, is_future: bool, explained_step: Option<usize>) -> RecordRow {
     let (is_bad, title, message, count) = match &record.kind {
-        RecordKind::Event { warning, reason, message, count } => (*warning, reason.to_string(), message.to_string(), *count),
+        RecordKind::Event { warning, reason, message, count, .. } => (*warning, reason.to_string(), message.to_string(), *count),
         // A condition that was removed has no status any more.
         RecordKind::Condition { kind, status, reason, message, good } if status.is_empty() => {
             (!good, format!("{kind} –"), format!("{reason} {message}"), 1)

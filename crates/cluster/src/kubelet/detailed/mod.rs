@@ -35,7 +35,7 @@ use spec::PodPlan;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::rc::Rc;
-use volumes::Attachments;
+use volumes::{Attachments, Mounts};
 use worker::Worker;
 
 #[derive(Clone, Debug)]
@@ -109,6 +109,10 @@ impl DetailedPods {
     /// Returns the init containers of a Pod, followed by the others.
     pub(super) fn containers(&self, pod: Uid) -> &[Container] {
         self.pods.get(&pod).map_or(&[], |state| &state.worker.containers)
+    }
+
+    pub(super) fn waits_for_volume(&self, pod: Uid) -> bool {
+        self.pods.get(&pod).and_then(|state| state.worker.mounts.as_ref()).is_some_and(Mounts::were_tried)
     }
 
     /// Reads the latest changes of Pods. Returns whether there were any changes at all.

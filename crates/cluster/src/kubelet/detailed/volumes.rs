@@ -66,6 +66,10 @@ impl Mounts {
         })
     }
 
+    pub(super) fn were_tried(&self) -> bool {
+        self.wait > FIRST_WAIT
+    }
+
     pub(super) fn try_soon(&mut self, now: SimTime) {
         self.next_try = self.next_try.into_iter().chain([now + FIRST_TRY]).min();
     }

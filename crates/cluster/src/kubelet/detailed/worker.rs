@@ -35,7 +35,7 @@ pub(super) struct Worker {
     next_relist: Option<SimTime>,
     /// No relist has seen the sandbox yet.
     has_new_sandbox: bool,
-    mounts: Option<Mounts>,
+    pub(super) mounts: Option<Mounts>,
     failed_pulls: FailedPulls,
     /// The grace period of the Pod's deletion.
     deletion: Option<Duration>,
