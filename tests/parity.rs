@@ -68,6 +68,11 @@ fn traces_with_failures_agree() {
 }
 
 #[test]
+fn traces_with_the_scheduler_agree() {
+    assert_traces_agree("scenarios-nodes");
+}
+
+#[test]
 fn recordings_of_the_kubelet_agree() {
     assert_traces_agree("kubelet");
 }

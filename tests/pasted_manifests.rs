@@ -49,7 +49,7 @@ fn durations(experiment: &Experiment, manifest: &Manifest, deployment: &str) -> 
 
 #[test]
 fn charts_have_notes_but_no_errors() {
-    for (name, notes) in [("checkout", 6), ("platform", 4), ("cache", 4)] {
+    for (name, notes) in [("checkout", 5), ("platform", 3), ("cache", 4)] {
         let report = find_problems(manifest(name).text(), &LintOptions::default());
         let problems: Vec<_> = report.findings.iter().filter(|finding| finding.severity != Severity::Note).collect();
         assert!(problems.is_empty(), "{name}: {problems:#?}");
@@ -66,11 +66,10 @@ fn apply_creates_missing_namespaces_and_skips_what_is_not_simulated() {
     assert_eq!(platform.missing_namespaces(experiment.branch().cluster()), ["edge"], "the manifest creates `monitoring` itself");
     experiment.apply_manifest(platform.clone());
     let expected = "$ kubectl create namespace edge\nnamespace/edge created\n$ kubectl apply -f -\n\
-                    secret/grafana-admin skipped: Rollscope does not simulate it\n\
                     servicemonitor.monitoring.coreos.com/gateway skipped: Rollscope does not simulate it\n\
                     certificate.cert-manager.io/gateway skipped: Rollscope does not simulate it\n\
                     job.batch/migrate skipped: Rollscope does not simulate it\n\
-                    namespace/monitoring created\ndeployment.apps/grafana created\ndeployment.apps/gateway created\n";
+                    namespace/monitoring created\nsecret/grafana-admin created\ndeployment.apps/grafana created\ndeployment.apps/gateway created\n";
     assert_eq!(transcript(&experiment), expected);
     assert!(platform.missing_namespaces(experiment.branch().cluster()).is_empty());
 }

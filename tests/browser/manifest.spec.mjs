@@ -36,7 +36,7 @@ test("a pasted chart needs one press: it creates the namespace, skips what has n
   const page = await pasted(t, CHART);
   await outcome(page, "Takes 45 s. A new image later: 2 min 15 s.");
   const notes = page.locator(".manifest .notes");
-  assert.equal((await notes.locator("summary").innerText()).trim(), "7 notes");
+  assert.equal((await notes.locator("summary").innerText()).trim(), "6 notes");
   await notes.locator("summary").click();
   const ingress = notes.locator("li", { hasText: "Ingress has no effect on a rollout." });
   assert.match(await ingress.innerText(), /^Line 165 /);

@@ -45,7 +45,7 @@ pub(crate) fn exact_time(value: &Value, path: &[&str]) -> Option<i64> {
     let text = text(value, path);
     let (whole, fraction) = text.trim_end_matches('Z').split_once('.').unwrap_or((text.trim_end_matches('Z'), "0"));
     let seconds = Time::parse(&format!("{whole}Z"))?.since_zero();
-    Some(seconds.saturating_mul(1_000_000_000).saturating_add(fraction.parse().ok()?))
+    Some(seconds.saturating_mul(1_000_000_000).saturating_add(format!("{fraction:0<9}").parse().ok()?))
 }
 
 /// Formats the time since `exact_time` as `since` does.

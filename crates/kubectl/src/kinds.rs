@@ -63,7 +63,7 @@ const ADMISSION: &[&str] = &[
 ];
 
 /// The short names of resources that are not modelled.
-const SHORT_NAMES: [(&str, &str); 18] = [
+const SHORT_NAMES: [(&str, &str); 14] = [
     ("cj", "CronJob"),
     ("crd", "CustomResourceDefinition"),
     ("crds", "CustomResourceDefinition"),
@@ -72,19 +72,15 @@ const SHORT_NAMES: [(&str, &str); 18] = [
     ("ds", "DaemonSet"),
     ("ep", "Endpoints"),
     ("ing", "Ingress"),
-    ("limits", "LimitRange"),
     ("netpol", "NetworkPolicy"),
-    ("pc", "PriorityClass"),
     ("pdb", "PodDisruptionBudget"),
     ("pv", "PersistentVolume"),
-    ("pvc", "PersistentVolumeClaim"),
     ("rc", "ReplicationController"),
-    ("sa", "ServiceAccount"),
     ("sc", "StorageClass"),
     ("sts", "StatefulSet"),
 ];
 
-/// Returns the kind of a resource that Kubernetes serves, such as `secrets`, `secret` or `pdb`. Leaves out modelled ones.
+/// Returns the kind of a resource that Kubernetes serves, such as `jobs`, `job` or `pdb`. Leaves out modelled ones.
 pub(crate) fn not_modelled_resource(name: &str) -> Option<&'static str> {
     let name = name.to_lowercase();
     let short = SHORT_NAMES.iter().find(|(short, _)| *short == name).map(|(_, kind)| *kind);
@@ -179,8 +175,8 @@ mod tests {
     #[test]
     fn resources_that_are_not_modelled_are_found_by_all_their_names() {
         for (name, kind) in [
-            ("secret", "Secret"),
-            ("Secrets", "Secret"),
+            ("job", "Job"),
+            ("Jobs", "Job"),
             ("pdb", "PodDisruptionBudget"),
             ("ingresses", "Ingress"),
             ("networkpolicies", "NetworkPolicy"),
@@ -188,7 +184,7 @@ mod tests {
         ] {
             assert_eq!(not_modelled_resource(name), Some(kind), "{name}");
         }
-        for name in ["deployments", "pods", "event", "widgets", ""] {
+        for name in ["deployments", "pods", "event", "secrets", "pvc", "widgets", ""] {
             assert_eq!(not_modelled_resource(name), None, "{name}");
         }
     }

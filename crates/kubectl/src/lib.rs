@@ -33,6 +33,7 @@ mod record;
 mod update;
 
 // Printing objects.
+mod event_times;
 mod json;
 mod jsonpath;
 mod output;

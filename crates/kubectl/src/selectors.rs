@@ -126,6 +126,7 @@ pub(crate) fn selectable_fields(resource: Resource) -> impl Iterator<Item = &'st
         Resource::Pods => &POD_FIELDS,
         Resource::Events => &EVENT_FIELDS,
         Resource::Services => &["spec.clusterIP", "spec.type"],
+        Resource::Secrets => &["type"],
         Resource::Nodes => &["spec.unschedulable"],
         Resource::Namespaces => &["status.phase"],
         _ => &[],

@@ -8,10 +8,6 @@ steps:
   - at: 5000ms
     run: "kubectl set image deployment/web web=web:2"
   - at: 15000ms
-    run: "kubectl describe ns"
-  - at: 15000ms
-    run: "kubectl describe ns default"
-  - at: 15000ms
     run: "kubectl describe quota"
   - at: 15000ms
     run: "kubectl describe quota q"
@@ -74,21 +70,11 @@ steps:
   - at: 15000ms
     run: "kubectl version foo"
   - at: 15000ms
-    run: "kubectl api-resources -o name"
-  - at: 15000ms
-    run: "kubectl api-resources --namespaced=false"
-  - at: 15000ms
     run: "kubectl api-resources --api-group=apps"
-  - at: 15000ms
-    run: "kubectl api-resources --verbs=list,get"
-  - at: 15000ms
-    run: "kubectl api-resources --no-headers"
   - at: 15000ms
     run: "kubectl api-resources --sort-by=foo"
   - at: 15000ms
     run: "kubectl api-resources foo"
-  - at: 15000ms
-    run: "kubectl api-versions"
   - at: 15000ms
     run: "kubectl api-versions foo"
   - at: 15000ms

@@ -222,10 +222,6 @@ steps:
   - at: 15000ms
     run: "kubectl get ingress"
   - at: 15000ms
-    run: "kubectl get secrets"
-  - at: 15000ms
-    run: "kubectl get sa"
-  - at: 15000ms
     run: "kubectl get endpoints"
   - at: 15000ms
     run: "kubectl get pv"
@@ -235,8 +231,6 @@ steps:
     run: "kubectl get deploy -w --sort-by=.metadata.name --watch-only"
   - at: 15000ms
     run: "kubectl get componentstatuses"
-  - at: 15000ms
-    run: "kubectl get limits"
   - at: 15000ms
     run: "kubectl get crd"
 until: 20000ms

@@ -174,7 +174,7 @@ impl Drain {
             self.pods.push(EvictedPod { namespace: namespace.into(), name: name.into(), uid, gone_at: None });
         }
         let now = context.cluster.now();
-        self.next_check = now;
+        self.next_check = now + INTERVAL;
         self.deadline = self.call.duration("timeout").filter(|(timeout, _)| !timeout.is_zero()).map(|(timeout, _)| now + timeout);
         Ok(!self.pods.is_empty())
     }

@@ -1,9 +1,8 @@
 //! `kubectl events`. Models k8s.io/kubectl/pkg/cmd/events.
 
-use crate::commands::describe::interval;
-use crate::commands::get::sort_events;
 use crate::context::Context;
 use crate::error::CommandError;
+use crate::event_times::EventTimes;
 use crate::fields::{namespace, text};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::{Outcome, WaitingCommand};
@@ -82,7 +81,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
         });
         return Ok(Outcome::Done);
     }
-    sort_events(&mut events);
+    events.sort_by_cached_key(|event| EventTimes::of(event).last);
     let text = match Printer::from_call(call)? {
         Printer::Operation => TabWriter::for_tables().align(&table(&events, call, context.cluster.now(), call.bool("no-headers"))),
         // kubectl prints the name of the list, which has none.
@@ -151,7 +150,7 @@ fn table(events: &[Value], call: &Call, now: SimTime, no_headers: bool) -> Strin
         let namespace_cell = if all_namespaces { format!("{}\t", namespace(event)) } else { String::new() };
         let message = text(event, &["message"]).trim();
         let (event_type, reason) = (text(event, &["type"]), text(event, &["reason"]));
-        format!("{namespace_cell}{}\t{event_type}\t{reason}\t{kind}/{name}\t{message}\n", interval(event, now))
+        format!("{namespace_cell}{}\t{event_type}\t{reason}\t{kind}/{name}\t{message}\n", EventTimes::of(event).interval(now))
     };
     let mut lines = String::new();
     if !no_headers {

@@ -38,6 +38,8 @@ fn offers_everything_that_can_follow() {
         ("get dep", &["deployments"]),
         ("get po", &["pods"]),
         ("get rs", &["rs"]),
+        ("describe pv", &["pvc"]),
+        ("get se", &["secrets", "serviceaccounts", "services"]),
         ("get deploy,r", &["deploy,replicasets", "deploy,resourcequotas"]),
         ("get deploy ", &["web"]),
         ("get deploy -n kube-system ", &[]),

@@ -10,11 +10,15 @@ pub(crate) fn with_exact_times(object: &Object) -> Value {
     let mut value = object.to_value();
     add_fraction(value.entry("metadata"), "creationTimestamp", object.metadata().creation_nanos);
     let Some(pod) = object.as_pod() else { return value };
-    for (index, status) in pod.status.container_statuses.iter().enumerate() {
-        if let Some(terminated) = status.last_termination.as_ref().filter(|terminated| terminated.finished_nanos != 0)
-            && let Data::List(statuses) = &mut value.entry("status").entry("containerStatuses").data
-        {
-            add_fraction(statuses[index].entry("lastState").entry("terminated"), "finishedAt", terminated.finished_nanos);
+    for (key, statuses) in
+        [("containerStatuses", &pod.status.container_statuses), ("initContainerStatuses", &pod.status.init_container_statuses)]
+    {
+        for (index, status) in statuses.iter().enumerate() {
+            if let Some(terminated) = status.last_termination.as_ref().filter(|terminated| terminated.finished_nanos != 0)
+                && let Data::List(shown) = &mut value.entry("status").entry(key).data
+            {
+                add_fraction(shown[index].entry("lastState").entry("terminated"), "finishedAt", terminated.finished_nanos);
+            }
         }
     }
     value

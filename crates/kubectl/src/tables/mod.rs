@@ -1,17 +1,19 @@
 //! Tables of objects, as `kubectl get` shows them: columns and cells by resource here, alignment and headers in `printer.rs`.
 //!
 //! Models pkg/printers/internalversion/printers.go: the column definitions of `AddHandlers` and the functions that fill in the cells.
-//! `workloads.rs` has Deployments, ReplicaSets and Pods, `stored.rs` all other resources.
+//! `workloads.rs` has Deployments, ReplicaSets and Pods, `referenced.rs` the objects that Pods need, `stored.rs` all others.
 
 mod exact;
 mod pod_columns;
 mod printer;
+mod referenced;
 mod stored;
 mod workloads;
 
 pub(crate) use exact::with_exact_times;
 pub use pod_columns::PodColumns;
 pub(crate) use printer::{Table, TableOptions};
+pub(crate) use referenced::{access_modes, storage_class};
 pub(crate) use stored::node_roles;
 
 use crate::fields::{age, name};
@@ -53,7 +55,11 @@ pub(crate) fn columns(resource: Resource) -> &'static [Column] {
         Resource::HorizontalPodAutoscalers => stored::AUTOSCALER_COLUMNS,
         Resource::Namespaces => stored::NAMESPACE_COLUMNS,
         Resource::Leases => stored::LEASE_COLUMNS,
-        _ => NAME_AND_AGE,
+        Resource::PersistentVolumeClaims => referenced::CLAIM_COLUMNS,
+        Resource::Secrets => referenced::SECRET_COLUMNS,
+        Resource::PriorityClasses => referenced::PRIORITY_CLASS_COLUMNS,
+        Resource::LimitRanges => referenced::LIMIT_RANGE_COLUMNS,
+        Resource::ServiceAccounts => NAME_AND_AGE,
     }
 }
 
@@ -71,6 +77,10 @@ pub(crate) fn row(resource: Resource, object: &Value, now: SimTime) -> Vec<Strin
         Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(object, now),
         Resource::Namespaces => stored::namespace(object, now),
         Resource::Leases => stored::lease(object, now),
-        _ => vec![name(object).to_string(), age(object, now)],
+        Resource::PersistentVolumeClaims => referenced::claim(object, now),
+        Resource::Secrets => referenced::secret(object, now),
+        Resource::PriorityClasses => referenced::priority_class(object, now),
+        Resource::LimitRanges => referenced::limit_range(object),
+        Resource::ServiceAccounts => vec![name(object).to_string(), age(object, now)],
     }
 }

@@ -1,7 +1,8 @@
-//! Columns and rows of all resources but Deployments, ReplicaSets and Pods.
+//! Columns and rows of Nodes, Events, Services, ConfigMaps, quotas, autoscalers, Namespaces and Leases.
 
 use super::{Column, NAME, column, wide};
-use crate::fields::{age, flag, format_labels, items, members, name, number, plain, since, text, time};
+use crate::event_times::EventTimes;
+use crate::fields::{age, flag, format_labels, items, members, name, number, plain, since_exact, text};
 use rollscope_api::value::Value;
 use rollscope_cluster::time::SimTime;
 
@@ -91,25 +92,25 @@ pub(crate) fn node_roles(object: &Value) -> String {
 
 /// Models `printEvent`.
 pub(super) fn event(object: &Value, now: SimTime) -> Vec<String> {
-    let first = time(object, &["firstTimestamp"]);
-    let last = time(object, &["lastTimestamp"]).or(first);
+    let EventTimes { first, last, count } = EventTimes::of(object);
     let kind = text(object, &["involvedObject", "kind"]).to_lowercase();
     let target = match text(object, &["involvedObject", "name"]) {
         "" => kind,
         name => format!("{kind}/{name}"),
     };
-    let (component, host) = (text(object, &["source", "component"]), text(object, &["source", "host"]));
+    let source_part = |old, new| object.at_path(&["source", old]).and_then(Value::as_str).unwrap_or(object.text(new));
+    let (component, host) = (source_part("component", "reportingComponent"), source_part("host", "reportingInstance"));
     let source = [component, host].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
     vec![
-        since(last, now),
+        since_exact(last, now),
         text(object, &["type"]).to_string(),
         text(object, &["reason"]).to_string(),
         target,
         text(object, &["involvedObject", "fieldPath"]).to_string(),
         source,
         text(object, &["message"]).trim().to_string(),
-        since(first, now),
-        number(object, &["count"]).max(1).to_string(),
+        since_exact(first, now),
+        count.to_string(),
         name(object).to_string(),
     ]
 }

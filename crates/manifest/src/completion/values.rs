@@ -70,7 +70,7 @@ pub(super) fn kinds(version: &str) -> Vec<&'static str> {
 
 /// Returns the API version of a kind, or all API versions if there is no such kind.
 pub(super) fn api_versions(kind: &str) -> Vec<&'static str> {
-    const VERSIONS: [&str; 4] = ["apps/v1", "v1", "autoscaling/v2", "coordination.k8s.io/v1"];
+    const VERSIONS: [&str; 5] = ["apps/v1", "v1", "autoscaling/v2", "coordination.k8s.io/v1", "scheduling.k8s.io/v1"];
     let of_kind = RESOURCES.iter().find(|info| info.kind == kind).map(|info| info.api_version());
     let fits: Vec<&str> = VERSIONS.into_iter().filter(|version| Some(*version) == of_kind.as_deref()).collect();
     if fits.is_empty() { VERSIONS.to_vec() } else { fits }

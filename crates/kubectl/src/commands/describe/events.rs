@@ -1,35 +1,26 @@
 //! Prints the Events at the end of a description. Models `searchEvents` and `DescribeEvents`.
 
 use super::layout::{fill, lines};
-use crate::commands::get::sort_events;
 use crate::context::Context;
-use crate::fields::{number, since, text, time};
+use crate::event_times::EventTimes;
+use crate::fields::{exact_time, text};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
-use rollscope_cluster::time::SimTime;
 
 const EVENTS: &str = "Events:\n  Type\tReason\tAge\tFrom\tMessage\n  ----\t------\t----\t----\t-------\n{$rows}\n";
 const ROW: &str = "  {type}\t{reason}\t{$age}\t{$source}\t[{involvedObject.fieldPath}: ]{$message}";
 
 pub(super) fn describe(context: &Context<'_>, resource: Resource, object: &Value) -> String {
     let mut events = search(context, resource, object);
-    sort_events(&mut events);
+    // The Events of the scheduler have no such field, so they come first.
+    events.sort_by_cached_key(|event| exact_time(event, &["lastTimestamp"]));
     let rows = lines(events.iter().map(|event| {
         let sources = [text(event, &["source", "component"]), text(event, &["reportingComponent"])];
         let source = sources.into_iter().find(|source| !source.is_empty()).unwrap_or_default();
-        let age = interval(event, context.cluster.now());
+        let age = EventTimes::of(event).interval(context.cluster.now());
         fill(ROW, event, &[("age", &age), ("source", source), ("message", text(event, &["message"]).trim())])
     }));
     fill(if rows.is_empty() { "Events:\t<none>\n" } else { EVENTS }, object, &[("rows", &rows)])
-}
-
-/// Returns the time since an Event: `12s`, or `12s (x3 over 40s)` if it was repeated. Models `getInterval`.
-pub(crate) fn interval(event: &Value, now: SimTime) -> String {
-    let first = since(time(event, &["firstTimestamp"]), now);
-    match number(event, &["count"]) {
-        count if count > 1 => format!("{} (x{count} over {first})", since(time(event, &["lastTimestamp"]), now)),
-        _ => first,
-    }
 }
 
 /// Finds the Events about an object by its name, kind and UID.

@@ -1,16 +1,17 @@
-//! `kubectl describe`. `workloads.rs` describes Deployments and ReplicaSets, `pod.rs` Pods, `node.rs` Nodes, `stored.rs` all other
-//! resources. Each fills in layouts, which `layout.rs` explains. Gives the output of k8s.io/kubectl/pkg/describe.
+//! `kubectl describe`. `workloads.rs` describes Deployments and ReplicaSets, `pod.rs` Pods, `node.rs` Nodes, `referenced.rs` the
+//! objects that Pods need, `stored.rs` all others. Each fills in layouts, which `layout.rs` explains. Gives the output of
+//! k8s.io/kubectl/pkg/describe.
 
 mod container;
 mod events;
 mod layout;
 mod node;
 mod pod;
+mod referenced;
 mod stored;
 mod volumes;
 mod workloads;
 
-pub(crate) use events::interval;
 pub(crate) use pod::describe_pod_template;
 
 use crate::context::Context;
@@ -83,9 +84,17 @@ fn describe(context: &Context<'_>, info: &Info, with_events: bool) -> Result<Str
         Resource::ResourceQuotas => stored::resource_quota(&object),
         Resource::HorizontalPodAutoscalers => stored::horizontal_pod_autoscaler(&object),
         Resource::Namespaces => stored::namespace(context, &object),
-        _ => stored::generic(&object),
+        Resource::PersistentVolumeClaims => referenced::claim(context, &object),
+        Resource::Secrets => referenced::secret(&object),
+        Resource::ServiceAccounts => referenced::service_account(&object),
+        Resource::PriorityClasses => referenced::priority_class(&object),
+        Resource::LimitRanges => referenced::limit_range(&object),
+        Resource::Events | Resource::Leases => stored::generic(&object),
     };
-    let can_have_events = !matches!(info.resource, Resource::ResourceQuotas | Resource::Namespaces | Resource::Events | Resource::Leases);
+    let can_have_events = !matches!(
+        info.resource,
+        Resource::ResourceQuotas | Resource::Namespaces | Resource::Events | Resource::Leases | Resource::Secrets | Resource::LimitRanges
+    );
     let events = if with_events && can_have_events { events::describe(context, info.resource, &object) } else { String::new() };
     Ok(TabWriter::for_descriptions().align(&format!("{text}\n{events}")))
 }

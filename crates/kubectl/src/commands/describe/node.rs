@@ -1,14 +1,16 @@
-//! Describes Nodes. Leaves out: capacity, addresses and ResourceSlices, which Nodes do not have here.
+//! Describes Nodes. Leaves out: addresses, huge pages and ResourceSlices, which Nodes do not have here.
 
 use super::layout::{each, fill, join, lines, rfc1123z, sorted_by};
 use crate::commands::api_resources::has_leases;
 use crate::context::Context;
-use crate::fields::{age, items, members, name, namespace, text};
+use crate::fields::{age, at, items, members, name, namespace, plain, text};
 use crate::tables::node_roles;
+use rollscope_api::node::ResourceList;
 use rollscope_api::quantity::{Format, Quantity};
 use rollscope_api::time::Time;
 use rollscope_api::value::Value;
-use rollscope_cluster::object::Resource;
+use rollscope_cluster::object::{Object, Resource};
+use rollscope_cluster::resources::{add_all, pod_resources, resource_list};
 
 const NODE: &str = "
 Name:\t{metadata.name}
@@ -25,6 +27,10 @@ Unschedulable:\t{spec.unschedulable|false}
 {$conditions}]
 Addresses:
 [{$addresses}]
+[Capacity:
+{$capacity}]
+[Allocatable:
+{$allocatable}]
 System Info:
   Machine ID:\t{status.nodeInfo.machineID}
   System UUID:\t{status.nodeInfo.systemUUID}
@@ -49,24 +55,27 @@ const CONDITION: &str = "  {type} \t{status} \t{lastHeartbeatTime:time} \t{lastT
 const LEASE: &str = "Lease:\n  HolderIdentity:\t{spec.holderIdentity|<unset>}\n  AcquireTime:\t{$acquired}\n  RenewTime:\t{$renewed}";
 
 pub(super) fn node(context: &Context<'_>, node: &Value) -> String {
-    let runs_here =
-        |pod: &Value| text(pod, &["spec", "nodeName"]) == name(node) && !matches!(text(pod, &["status", "phase"]), "Succeeded" | "Failed");
-    let pods: Vec<Value> = context.cluster.api_list(Resource::Pods, None).iter().map(|pod| pod.to_value()).filter(runs_here).collect();
+    let pods = context.cluster.store().list(Resource::Pods).filter_map(Object::as_pod);
+    let pods: Vec<Value> = pods.filter(|pod| pod.node_name == name(node) && !pod.has_ended()).map(|pod| pod.to_value()).collect();
+    let room = resource_list(node.at_path(&["status", "allocatable"]));
     let pod_row = |pod: &Value| {
-        let [cpu, memory] = ["cpu", "memory"].map(|resource| usage(std::slice::from_ref(pod), resource, PERCENTAGE_OF_ZERO));
+        let usage = Usage::of(std::slice::from_ref(pod));
+        let [cpu, memory] = ["cpu", "memory"].map(|resource| usage.cells(resource, &room, PERCENTAGE_OF_ZERO));
         format!("  {}\t{}\t\t{cpu}\t{memory}\t{}", namespace(pod), name(pod), age(pod, context.cluster.now()))
     };
+    let amounts = |key| lines(members(node, &["status", key]).into_iter().map(|(name, amount)| format!("  {name}:\t{}", plain(amount))));
     let taints = sorted_by(items(node, &["spec", "taints"]), "{effect},{key}").map(|taint| fill("{key}[={value}]:{effect}", taint, &[]));
-    let totals = ["cpu", "memory", "ephemeral-storage"].map(|resource| format!("  {resource}\t{}", usage(&pods, resource, "0%")));
     let parts: &[(&str, &str)] = &[
         ("roles", &node_roles(node)),
         ("taints", &join(taints, "\n\t")),
         ("lease", &lease(context, name(node)).unwrap_or_else(|reason| format!("Lease:\tFailed to get lease: {reason}"))),
         ("conditions", &each(CONDITION, items(node, &["status", "conditions"]))),
         ("addresses", &each("  {type}:\t{address}", items(node, &["status", "addresses"]))),
+        ("capacity", &amounts("capacity")),
+        ("allocatable", &amounts("allocatable")),
         ("count", &pods.len().to_string()),
         ("pods", &lines(pods.iter().map(pod_row))),
-        ("totals", &totals.join("\n")),
+        ("totals", &Usage::of(&pods).totals(&room)),
     ];
     fill(NODE, node, parts)
 }
@@ -86,26 +95,42 @@ fn micro_time(text: &str) -> Option<Time> {
     Time::parse(&format!("{seconds}Z"))
 }
 
-/// The percentage that kubectl prints for a Node without capacity. It is Go's result of a division by zero.
-const PERCENTAGE_OF_ZERO: &str = "-9223372036854775808%";
+/// The percentage that kubectl prints for a Pod on a Node without capacity. It is Go's result of a division by zero.
+const PERCENTAGE_OF_ZERO: i64 = i64::MIN;
 
-/// Returns the cells for the requests and limits of a resource.
-fn usage(pods: &[Value], resource: &str, percentage: &str) -> String {
-    ["requests", "limits"].map(|list| format!("{} ({percentage})", total(pods, list, resource))).join("\t")
-}
+/// The requests and the limits of some Pods together.
+struct Usage([ResourceList; 2]);
 
-/// Sums up what all containers have for a resource in `list`, which is `requests` or `limits`. Models `getPodsTotalRequestsAndLimits`
-/// without init containers.
-fn total(pods: &[Value], list: &str, resource: &str) -> String {
-    let mut sum: Option<Quantity> = None;
-    for container in pods.iter().flat_map(|pod| items(pod, &["spec", "containers"])) {
-        for (_, amount) in members(container, &["resources", list]).into_iter().filter(|(name, _)| *name == resource) {
-            let Some(amount) = amount.as_str().and_then(|amount| Quantity::parse(amount).ok()) else { continue };
-            match &mut sum {
-                Some(sum) => sum.add(&amount),
-                None => sum = Some(amount),
-            }
-        }
+impl Usage {
+    fn of(pods: &[Value]) -> Usage {
+        Usage(["requests", "limits"].map(|kind| {
+            let mut sum = ResourceList::new();
+            pods.iter().for_each(|pod| add_all(&mut sum, &pod_resources(at(pod, &["spec"]), kind)));
+            sum
+        }))
     }
-    sum.unwrap_or_else(|| Quantity::new(0, Format::DecimalSI)).canonical()
+
+    /// Returns the rows of "Allocated resources". Extended resources, such as GPUs, have no percentages.
+    fn totals(&self, room: &ResourceList) -> String {
+        const STANDARD: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
+        let standard = STANDARD.iter().map(|resource| format!("  {resource}\t{}", self.cells(resource, room, 0)));
+        let extended = room.keys().filter(|name| *name != "pods" && !STANDARD.contains(&name.as_str())).map(|name| {
+            let [requests, limits] = self.amounts(name);
+            format!("  {name}\t{requests}\t{limits}")
+        });
+        lines(standard.chain(extended))
+    }
+
+    /// Returns `500m (12%)` for the requests and likewise for the limits. Percentages are cut off after floating-point arithmetic.
+    fn cells(&self, resource: &str, room: &ResourceList, without_room: i64) -> String {
+        let number = |amount: &Quantity| if resource == "cpu" { amount.milli_value() } else { amount.value() } as f64;
+        let room = room.get(resource).filter(|room| room.sign() != 0);
+        let cell =
+            |amount: Quantity| format!("{amount} ({}%)", room.map_or(without_room, |room| (number(&amount) / number(room) * 100.0) as i64));
+        self.amounts(resource).map(cell).join("\t")
+    }
+
+    fn amounts(&self, resource: &str) -> [Quantity; 2] {
+        self.0.each_ref().map(|list| list.get(resource).cloned().unwrap_or_else(|| Quantity::new(0, Format::DecimalSI)))
+    }
 }

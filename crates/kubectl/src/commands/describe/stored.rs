@@ -1,10 +1,12 @@
 //! Describes Services, ConfigMaps, ResourceQuotas, Namespaces, HorizontalPodAutoscalers, and all other resources in a generic form.
 
 use super::layout::{fill, lines};
+use super::referenced::limits;
 use crate::context::Context;
 use crate::fields::{at, format_labels, items, members, name, number, plain, text};
+use rollscope_api::quantity::Quantity;
 use rollscope_api::value::{Data, Value};
-use rollscope_cluster::object::Resource;
+use rollscope_cluster::object::{Object, Resource};
 
 const HEADER: &str = "
 Name:\t{metadata.name}
@@ -45,7 +47,7 @@ Min replicas:\t{spec.minReplicas|<unset>}
 Max replicas:\t{spec.maxReplicas|0}
 {spec.scaleTargetRef.kind} pods:\t{status.currentReplicas|0} current / {status.desiredReplicas|0} desired";
 
-fn with_header(layout: &str, object: &Value, parts: &[(&str, &str)]) -> String {
+pub(super) fn with_header(layout: &str, object: &Value, parts: &[(&str, &str)]) -> String {
     fill(HEADER, object, &[]) + &fill(layout, object, parts)
 }
 
@@ -59,14 +61,28 @@ pub(super) fn service(object: &Value) -> String {
 
 pub(super) fn config_map(object: &Value) -> String {
     let texts = lines(members(object, &["data"]).iter().map(|(key, value)| format!("{key}:\n----\n{}\n", plain(value))));
-    // Four characters of base64 encode three bytes.
-    let size = |(key, value)| format!("{key}: {} bytes", text(value, &[]).trim_end_matches('=').len() * 3 / 4);
+    let size = |(key, value)| format!("{key}: {} bytes", decoded_size(value));
     let sizes = lines(members(object, &["binaryData"]).into_iter().map(size));
     with_header("\n\nData\n====\n[{$texts}]\n\nBinaryData\n====\n[{$sizes}]\n", object, &[("texts", &texts), ("sizes", &sizes)])
 }
 
+/// Four characters of base64 encode three bytes. Padding and line breaks encode nothing.
+pub(super) fn decoded_size(encoded: &Value) -> usize {
+    text(encoded, &[]).bytes().filter(|byte| !b"=\r\n".contains(byte)).count() * 3 / 4
+}
+
+/// Shows each used amount in the format of its limit: `1Gi` of `2Gi`, but `1073741824` of `2G`.
 pub(super) fn resource_quota(object: &Value) -> String {
-    quota(QUOTA, object, "")
+    let mut shown = object.clone();
+    for (resource, hard) in members(object, &["status", "hard"]) {
+        let format = Quantity::parse(text(hard, &[])).ok().map(|hard| hard.format());
+        if let (Ok(used), Some(format)) = (Quantity::parse(text(object, &["status", "used", resource])), format)
+            && used.format() != format
+        {
+            shown.entry("status").entry("used").set(resource, Quantity::new(used.value(), format).canonical().into());
+        }
+    }
+    quota(QUOTA, &shown, "")
 }
 
 fn quota(layout: &str, object: &Value, indent: &str) -> String {
@@ -79,7 +95,10 @@ pub(super) fn namespace(context: &Context<'_>, object: &Value) -> String {
     let quotas = context.cluster.api_list(Resource::ResourceQuotas, Some(name(object)));
     let quotas = lines(quotas.iter().map(|item| quota(QUOTA_OF_NAMESPACE, &item.to_value(), "  ")));
     let title = if quotas.is_empty() { "No resource quota." } else { "Resource Quotas" };
-    with_header("Status:\t{status.phase}\n\n{$title}\n[{$quotas}]", object, &[("title", title), ("quotas", &quotas)])
+    let ranges: Vec<Value> = context.cluster.api_list(Resource::LimitRanges, Some(name(object))).iter().map(Object::to_value).collect();
+    let ranges = if ranges.is_empty() { "No LimitRange resource.".into() } else { format!("Resource Limits\n{}", limits(&ranges, " ")) };
+    let parts: &[(&str, &str)] = &[("title", title), ("quotas", &quotas), ("ranges", &ranges)];
+    with_header("Status:\t{status.phase}\n\n{$title}\n[{$quotas}]\n\n{$ranges}", object, parts)
 }
 
 /// Knows only resource metrics. There are no measurements, so current values are unknown.

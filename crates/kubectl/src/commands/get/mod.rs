@@ -4,7 +4,6 @@ mod columns;
 mod sort;
 mod watch;
 
-pub(crate) use sort::sort_events;
 pub(crate) use watch::Watch;
 
 use crate::context::Context;
@@ -146,7 +145,12 @@ fn groups(infos: Vec<Info>) -> Vec<(Resource, Vec<Value>)> {
 /// Returns the object with the exact timestamps from which the server computes ages.
 fn with_exact_times(context: &Context<'_>, resource: Resource, object: &Value) -> Value {
     let key = key(fields::namespace(object), fields::name(object));
-    context.cluster.store().get(resource, &key).map_or_else(|| object.clone(), tables::with_exact_times)
+    let mut exact = context.cluster.store().get(resource, &key).map_or_else(|| object.clone(), tables::with_exact_times);
+    if resource == Resource::ResourceQuotas {
+        // The usage is not stored: the server computes it for each request.
+        exact.set("status", fields::at(object, &["status"]).clone());
+    }
+    exact
 }
 
 fn print_tables(context: &mut Context<'_>, call: &Call, mut found: Found, options: &TableOptions) -> Result<Outcome, CommandError> {

@@ -2,7 +2,6 @@
 //! leaves open.
 
 use crate::error::CommandError;
-use crate::fields;
 use crate::jsonpath::JsonPath;
 use rollscope_api::go_text::quote;
 use rollscope_api::quantity::Quantity;
@@ -65,9 +64,4 @@ fn compare(a: &Value, b: &Value) -> Ordering {
         }
         (a, b) => (*a != Data::Null).cmp(&(*b != Data::Null)),
     }
-}
-
-/// Sorts Events by the time when they last occurred. Models `event.SortableEvents`.
-pub(crate) fn sort_events(events: &mut [Value]) {
-    events.sort_by_cached_key(|event| fields::time(event, &["lastTimestamp"]));
 }
