@@ -4,7 +4,7 @@
 //! change of behaviour, `UPDATE=1` records new ones.
 
 use crate::{files, simulation};
-use rollscope_playground::gallery::EXAMPLES;
+use rollscope_playground::gallery::Example;
 use std::collections::BTreeMap;
 
 const FILE: &str = "tests/fingerprints.json";
@@ -15,7 +15,7 @@ const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
 /// They are hexadecimal strings, because a JavaScript number cannot hold 64 bits.
 fn fingerprints() -> BTreeMap<&'static str, BTreeMap<String, String>> {
     let hexadecimal = |fingerprint: u64| format!("{fingerprint:016x}");
-    let gallery = EXAMPLES.iter().map(|example| (example.id.to_string(), example.final_fingerprint()));
+    let gallery = Example::all().map(|example| (example.id.to_string(), example.final_fingerprint()));
     let simulation = SEEDS.map(|seed| (seed.to_string(), hexadecimal(simulation::fingerprint(seed))));
     BTreeMap::from([("gallery", gallery.collect()), ("simulation", simulation.collect())])
 }

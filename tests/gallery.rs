@@ -1,13 +1,15 @@
 //! The scenarios of the page's gallery show what their descriptions promise, and every experiment can be saved and restored.
 
+use rollscope_api::pod::Pod;
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::Command;
 use rollscope_playground::experiment::{Experiment, Restoring};
-use rollscope_playground::gallery::{EXAMPLES, Example};
+use rollscope_playground::gallery::{Example, LISTED};
 use rollscope_playground::scenario::parse;
 use rollscope_playground::simulation::Done;
 use rollscope_playground::view::{DeploymentView, Snapshot, snapshot};
 use rollscope_words::Language;
+use std::rc::Rc;
 
 /// Plays a scenario to its end.
 fn played(id: &str) -> Experiment {
@@ -47,14 +49,122 @@ fn extremes(experiment: &mut Experiment, from: u64, to: u64) -> (u32, u32) {
     (all.iter().map(|d| d.available).min().unwrap_or(0), all.iter().map(|d| d.pods).max().unwrap_or(0))
 }
 
+/// Returns the Pods with an image that ends in `:v2`, and the others.
+fn new_and_old_pods(experiment: &mut Experiment, seconds: u64) -> (Vec<Rc<Pod>>, Vec<Rc<Pod>>) {
+    experiment.branch_mut().seek(SimTime::from_millis(seconds * 1_000));
+    experiment.branch().cluster().store().pods().cloned().partition(|pod| pod.spec.containers()[0].image.ends_with(":v2"))
+}
+
+/// Runs kubectl at the present moment, and returns what it prints.
+fn kubectl(experiment: &mut Experiment, arguments: &str) -> String {
+    experiment.apply(Command::Kubectl(format!("kubectl {arguments}")));
+    let Some((_, Done::Kubectl(process))) = experiment.branch().done().last() else { panic!("kubectl {arguments} has not run") };
+    assert_eq!(process.exit, Some(0), "{:?}", process.err);
+    process.out.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n")
+}
+
+/// Checks that after half an hour the rollout has not got beyond its first Pod, and that no old Pod was lost.
+fn assert_stays_stuck(experiment: &mut Experiment, replicas: u32) {
+    assert_eq!(extremes(experiment, 20, 200), (replicas, replicas + 1));
+    let end = deployment_at(experiment, 1_800);
+    assert_eq!((sizes(&end), end.replica_sets[0].ready, end.available), (vec![1, replicas], 0, replicas));
+}
+
+/// Gives a command after `assert_stays_stuck`, which must complete the rollout. Returns the fewest available Pods on the way.
+fn complete_with(experiment: &mut Experiment, command: Command) -> u32 {
+    experiment.apply(command);
+    let fewest = extremes(experiment, 1_800, 2_100).0;
+    assert!(is_complete(&deployment_at(experiment, 2_100)));
+    fewest
+}
+
+fn patch(deployment: &str, spec: &str) -> Command {
+    Command::Kubectl(format!("kubectl patch deployment {deployment} -p '{{\"spec\":{spec}}}'"))
+}
+
+const ONE_UNAVAILABLE: &str = r#"{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}"#;
+
+#[test]
+fn detailed_versions_replace_simple_ones_in_the_list_but_not_at_their_addresses() {
+    for id in ["bad-image", "proportional", "quota", "deadline", "frontend"] {
+        let [simple, detailed] = [id, &format!("{id}-detailed")].map(|id| Example::find(id).expect("the address exists"));
+        let model = |example: &Example| {
+            let config = example.scenario().config;
+            (LISTED.contains(example), config.is_detailed(), config.has_capacity())
+        };
+        assert_eq!([model(simple), model(detailed)], [(false, false, false), (true, true, true)], "{id}");
+    }
+}
+
+#[test]
+fn slow_starter_is_restarted_until_it_gets_a_startup_probe() {
+    let mut experiment = played("slow-starter");
+    let (new, _) = new_and_old_pods(&mut experiment, 55);
+    let runs = &experiment.branch().cluster().kubelets().containers(new[0].metadata.uid)[0].runs;
+    assert_eq!((runs[0].signalled_at, runs.len()), (Some(SimTime::from_millis(50_000)), 2));
+    let events = kubectl(&mut experiment, &format!("describe pod {}", new[0].metadata.name));
+    assert!(events.contains("Container shop failed liveness probe, will be restarted"), "{events}");
+    let liveness = events.lines().find(|line| line.contains("Liveness probe failed"));
+    assert!(liveness.is_some_and(|line| line.contains("(x3 over")), "{events}");
+    assert_stays_stuck(&mut experiment, 3);
+    let probe = r#"{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"failureThreshold":12}}"#;
+    assert_eq!(complete_with(&mut experiment, patch("shop", &format!(r#"{{"template":{{"spec":{{"containers":[{probe}]}}}}}}"#))), 3);
+}
+
+#[test]
+fn missing_secret_blocks_the_container_until_it_is_created() {
+    let mut experiment = played("missing-secret");
+    let (new, _) = new_and_old_pods(&mut experiment, 60);
+    assert!(!new[0].node_name.is_empty());
+    assert!(kubectl(&mut experiment, "get pods").contains("CreateContainerConfigError"));
+    assert_stays_stuck(&mut experiment, 3);
+    let secret = "{apiVersion: v1, kind: Secret, metadata: {name: db-credentials}, stringData: {password: example}}";
+    assert_eq!(complete_with(&mut experiment, Command::Apply(format!("---\n{secret}").into())), 3);
+}
+
+#[test]
+fn volume_held_by_the_old_pod_is_only_released_by_recreate() {
+    let mut experiment = played("volume-held");
+    let (new, old) = new_and_old_pods(&mut experiment, 60);
+    assert!(!new[0].node_name.is_empty() && new[0].node_name != old[0].node_name);
+    assert!(kubectl(&mut experiment, "get events").contains("Multi-Attach error"));
+    assert_stays_stuck(&mut experiment, 1);
+    assert_eq!(complete_with(&mut experiment, patch("wiki", r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#)), 0);
+}
+
+#[test]
+fn no_room_for_the_surge_needs_an_unavailable_pod() {
+    let mut experiment = played("no-room");
+    assert_eq!(kubectl(&mut experiment, "get nodes -o jsonpath={.items[*].status.allocatable.cpu}"), "2 2 2");
+    let requests = kubectl(&mut experiment, "get pods -o jsonpath={.items[*].spec.containers[*].resources.requests.cpu}");
+    assert_eq!(requests, ["1500m"; 4].join(" "));
+    assert!(kubectl(&mut experiment, "get events").contains("0/3 nodes are available: 3 Insufficient cpu."));
+    assert!(new_and_old_pods(&mut experiment, 21).0[0].node_name.is_empty());
+    assert_stays_stuck(&mut experiment, 3);
+    assert_eq!(complete_with(&mut experiment, patch("search", ONE_UNAVAILABLE)), 2);
+}
+
+#[test]
+fn anti_affinity_with_a_pod_on_every_node_needs_an_unavailable_pod() {
+    let mut experiment = played("anti-affinity");
+    // The scheduler checks for room first, so this reason means that there is some.
+    assert!(kubectl(&mut experiment, "get events").contains("0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules."));
+    let (new, old) = new_and_old_pods(&mut experiment, 21);
+    let mut nodes: Vec<&str> = new.iter().chain(&old).map(|pod| pod.node_name.as_str()).collect();
+    nodes[1..].sort_unstable();
+    assert_eq!(nodes, ["", "node-1", "node-2", "node-3"]);
+    assert_stays_stuck(&mut experiment, 3);
+    assert_eq!(complete_with(&mut experiment, patch("cache", ONE_UNAVAILABLE)), 2);
+}
+
 #[test]
 fn every_command_of_the_gallery_succeeds_unless_it_shows_a_failure() {
-    for example in &EXAMPLES {
+    for example in Example::all() {
         let experiment = played(example.id);
         assert!((2..=4).contains(&example.watch.len()), "{} has {} things to watch", example.id, example.watch.len());
         for (input, done) in experiment.branch().done() {
             let Done::Kubectl(process) = done else { continue };
-            let may_fail = example.id == "history" && process.line.contains("undo") || example.id == "deadline";
+            let may_fail = example.id == "history" && process.line.contains("undo") || example.id.starts_with("deadline");
             assert!(may_fail || process.exit.is_none_or(|exit| exit == 0), "{}: {input:?} {:?}", example.id, process.err);
         }
     }
@@ -75,23 +185,29 @@ fn update_always_has_three_available_pods_and_at_most_four() {
 
 #[test]
 fn bad_image_keeps_the_old_pods_and_suggests_undo_before_the_deadline() {
-    let mut experiment = played("bad-image");
-    let stuck = deployment_at(&mut experiment, 80);
-    assert_eq!((stuck.available, sizes(&stuck)), (3, vec![1, 3, 0]));
-    let reason = stuck.stuck.expect("the rollout is stuck");
-    assert_eq!(reason.title, "1.91 is stuck: the image cannot be pulled.");
-    assert_eq!(reason.details, "1.9.1 keeps serving. Kubernetes does not roll back by itself.");
-    let undo = stuck.undo.expect("there is an earlier revision");
-    assert_eq!((undo.command.as_str(), undo.version.as_str()), ("kubectl rollout undo deployment/nginx-deployment", "1.9.1"));
-    let end = deployment_at(&mut experiment, 105);
-    assert_eq!((is_complete(&end), end.replica_sets[0].revision, sizes(&end)), (true, 4, vec![3, 0, 0]));
+    for id in ["bad-image", "bad-image-detailed"] {
+        let mut experiment = played(id);
+        let stuck = deployment_at(&mut experiment, 80);
+        assert_eq!((stuck.available, sizes(&stuck)), (3, vec![1, 3, 0]));
+        let reason = stuck.stuck.expect("the rollout is stuck");
+        assert_eq!(reason.title, "1.91 is stuck: the image cannot be pulled.");
+        assert_eq!(reason.details, "1.9.1 keeps serving. Kubernetes does not roll back by itself.");
+        let undo = stuck.undo.expect("there is an earlier revision");
+        assert_eq!((undo.command.as_str(), undo.version.as_str()), ("kubectl rollout undo deployment/nginx-deployment", "1.9.1"));
+        let end = deployment_at(&mut experiment, 105);
+        assert_eq!((is_complete(&end), end.replica_sets[0].revision, sizes(&end)), (true, 4, vec![3, 0, 0]));
+        assert_eq!(extremes(&mut experiment, 60, 110).0, 3);
+        assert_eq!(deployment_at(&mut experiment, 89).replica_sets[1].revision, 2);
+    }
 }
 
 #[test]
 fn proportional_adds_replicas_to_both_replica_sets() {
-    let mut experiment = played("proportional");
-    assert_eq!(sizes(&deployment_at(&mut experiment, 39)), [5, 8]);
-    assert_eq!(sizes(&deployment_at(&mut experiment, 50)), [7, 11]);
+    for id in ["proportional", "proportional-detailed"] {
+        let mut experiment = played(id);
+        assert_eq!(sizes(&deployment_at(&mut experiment, 39)), [5, 8]);
+        assert_eq!(sizes(&deployment_at(&mut experiment, 50)), [7, 11]);
+    }
 }
 
 #[test]
@@ -105,21 +221,29 @@ fn pause_starts_no_rollout_until_the_deployment_is_resumed() {
 
 #[test]
 fn quota_that_is_raised_helps_only_at_the_next_retry() {
-    let mut experiment = played("quota");
-    assert_eq!(condition(&deployment_at(&mut experiment, 10), "ReplicaFailure"), ("True".into(), "FailedCreate".into()));
-    assert_eq!(condition(&deployment_at(&mut experiment, 40), "Progressing").1, "ProgressDeadlineExceeded");
-    // The quota is raised at 60 s.
-    assert_eq!(deployment_at(&mut experiment, 65).pods, 2);
-    assert_eq!(deployment_at(&mut experiment, 200).available, 3);
+    for id in ["quota", "quota-detailed"] {
+        let mut experiment = played(id);
+        assert_eq!(condition(&deployment_at(&mut experiment, 10), "ReplicaFailure"), ("True".into(), "FailedCreate".into()));
+        assert_eq!(condition(&deployment_at(&mut experiment, 40), "Progressing").1, "ProgressDeadlineExceeded");
+        // The quota is raised at 60 s.
+        assert_eq!(deployment_at(&mut experiment, 65).pods, 2);
+        assert_eq!(deployment_at(&mut experiment, 200).available, 3);
+        let [before, after] = [30, 36].map(|second| deployment_at(&mut experiment, second));
+        assert_eq!([&before, &after].map(|d| condition(d, "Progressing").0), ["True", "False"]);
+        assert_eq!((after.pods, after.available, sizes(&after)), (before.pods, before.available, sizes(&before)));
+    }
 }
 
 #[test]
 fn deadline_is_reported_but_does_not_stop_the_rollout() {
-    let mut experiment = played("deadline");
-    let late = deployment_at(&mut experiment, 42);
-    assert_eq!(condition(&late, "Progressing"), ("False".into(), "ProgressDeadlineExceeded".into()));
-    assert_eq!(late.available, 3);
-    assert!(is_complete(&deployment_at(&mut experiment, 220)));
+    for id in ["deadline", "deadline-detailed"] {
+        let mut experiment = played(id);
+        let late = deployment_at(&mut experiment, 42);
+        assert_eq!(condition(&late, "Progressing"), ("False".into(), "ProgressDeadlineExceeded".into()));
+        assert_eq!(late.available, 3);
+        assert!(is_complete(&deployment_at(&mut experiment, 220)));
+        assert_eq!([40, 42].map(|second| condition(&deployment_at(&mut experiment, second), "Progressing").0), ["True", "False"]);
+    }
 }
 
 #[test]
@@ -143,9 +267,17 @@ fn min_ready_has_pods_that_are_ready_but_not_available_yet() {
 
 #[test]
 fn frontend_has_between_23_available_and_28_pods() {
-    let mut experiment = played("frontend");
-    assert_eq!(extremes(&mut experiment, 30, 140), (23, 28));
-    assert!(is_complete(&deployment_at(&mut experiment, 140)));
+    for id in ["frontend", "frontend-detailed"] {
+        let mut experiment = played(id);
+        assert_eq!(extremes(&mut experiment, 30, 140), (23, 28));
+        assert!(is_complete(&deployment_at(&mut experiment, 140)));
+        // The first new Pod is ready after 2 s, and available 5 s later.
+        assert_eq!([31, 36, 38].map(|second| sizes(&deployment_at(&mut experiment, second))[1] < 23), [false, false, true]);
+        assert_eq!(sizes(&deployment_at(&mut experiment, 31)), [5, 23]);
+        let first_screen = deployment_at(&mut experiment, 50);
+        assert_eq!((sizes(&first_screen), first_screen.available, first_screen.terminating), (vec![13, 15], 23, 0));
+        assert_eq!([82, 84].map(|second| is_complete(&deployment_at(&mut experiment, second))), [false, true]);
+    }
 }
 
 #[test]
@@ -181,7 +313,7 @@ fn history_with_a_limit_of_zero_leaves_nothing_to_undo() {
 
 #[test]
 fn a_saved_scenario_gives_the_same_experiment() {
-    for example in &EXAMPLES {
+    for example in Example::all() {
         let mut experiment = played(example.id);
         let text = experiment.branch().to_file(example.id, example.about).to_yaml();
         assert!(text.starts_with("scenario: v1\n"), "{text}");

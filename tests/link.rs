@@ -2,7 +2,7 @@
 
 use crate::files;
 use rollscope_playground::experiment::Experiment;
-use rollscope_playground::gallery::{EXAMPLES, Example};
+use rollscope_playground::gallery::{Example, LISTED};
 use rollscope_playground::link::{Link, LinkError, decode, encode};
 use rollscope_playground::records::Moment;
 use rollscope_playground::scenario::{Scenario, parse};
@@ -15,7 +15,7 @@ const PREFIX: &str = "s1:";
 fn scenarios() -> Vec<Scenario> {
     let recorded = files::with_extension("tests/conformance/scenarios", "yaml");
     let recorded = recorded.iter().map(|path| parse(&files::read(path), None).expect("the scenario is valid"));
-    EXAMPLES.iter().map(Example::scenario).chain(recorded).collect()
+    Example::all().map(Example::scenario).chain(recorded).collect()
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn every_changed_or_missing_character_is_noticed() {
 
 #[test]
 fn a_link_that_is_cut_off_says_how_much_arrived() {
-    let link = encode(&EXAMPLES[0].scenario());
+    let link = encode(&LISTED[0].scenario());
     let cut_off = |end: usize| decode(&link[..end]).expect_err("the end is missing").to_string();
     let sent = link.len();
     assert_eq!(cut_off(100), format!("This link is cut off. 100 of {sent} characters arrived. Copy it again, or ask for the file."));
@@ -58,12 +58,12 @@ fn a_link_that_is_cut_off_says_how_much_arrived() {
 
 #[test]
 fn text_after_a_link_is_ignored() {
-    for link in [encode(&EXAMPLES[0].scenario()), "scenario/create".to_string()] {
+    for link in [encode(&LISTED[0].scenario()), "scenario/create".to_string()] {
         for after in [".", ")", "\n", " and more", "&fbclid=1", "…"] {
             assert_eq!(decode(&format!("{link}{after}")), decode(&link), "{link}{after}");
         }
     }
-    assert_eq!(decode("scenario/create"), Ok(Link::Example(&EXAMPLES[0])));
+    assert_eq!(decode("scenario/create"), Ok(Link::Example(&LISTED[0])));
     assert_eq!(decode("scenario/creat"), Err(LinkError::NoExample("creat".to_string())));
 }
 

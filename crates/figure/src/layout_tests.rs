@@ -5,7 +5,7 @@ use crate::scene::Scene;
 use crate::style::Theme;
 use crate::text::Font;
 use rollscope_playground::experiment::Experiment;
-use rollscope_playground::gallery::EXAMPLES;
+use rollscope_playground::gallery::Example;
 use rollscope_playground::view::SimTime;
 use rollscope_words::Language;
 
@@ -115,7 +115,7 @@ fn check(scene: &Scene, width: u32, what: &str) {
 
 #[test]
 fn texts_never_overlap() {
-    for example in EXAMPLES {
+    for example in Example::all() {
         let scenario = example.scenario();
         let end = scenario.until.seconds();
         let mut experiment = Experiment::from_scenario(scenario);

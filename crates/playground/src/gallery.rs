@@ -21,8 +21,13 @@ pub struct Example {
 }
 
 impl Example {
+    /// Returns every example that has an address.
+    pub fn all() -> impl Iterator<Item = &'static Example> {
+        LISTED.iter().chain(&UNLISTED)
+    }
+
     pub fn find(id: &str) -> Option<&'static Example> {
-        EXAMPLES.iter().find(|example| example.id == id)
+        Example::all().find(|example| example.id == id)
     }
 
     /// Returns the example that a scenario is, whatever it shows first.
@@ -43,7 +48,7 @@ impl Example {
 }
 
 /// In the order in which the page lists them.
-pub const EXAMPLES: [Example; 13] = [
+pub static LISTED: [Example; 18] = [
     Example {
         id: "create",
         title: key("Create a Deployment"),
@@ -66,28 +71,8 @@ pub const EXAMPLES: [Example; 13] = [
         ],
         text: include_str!("gallery/update.yaml"),
     },
-    Example {
-        id: "bad-image",
-        title: key("A bad image, and undo"),
-        about: key("A typing mistake in the image stalls the rollout; undo ends it."),
-        watch: &[
-            key("At 1:00 nginx:1.91 is set, which does not exist. One new Pod cannot pull it."),
-            key("The three old Pods go on serving: the minimum protects them. Nothing is rolled back."),
-            key("After the undo at 1:30 the old ReplicaSet has a new revision: 2 has become 4."),
-        ],
-        text: include_str!("gallery/bad-image.yaml"),
-    },
-    Example {
-        id: "proportional",
-        title: key("Scale in the middle of a rollout"),
-        about: key("Ten replicas are scaled to fifteen in the middle of a rollout that is stuck."),
-        watch: &[
-            key("The rollout is stuck at 8 old and 5 new Pods."),
-            key("At 0:40 five more are wanted. They are shared out by size: 3 to the old ReplicaSet, 2 to the new one."),
-            key("Why shows the shares and what is left over."),
-        ],
-        text: include_str!("gallery/proportional.yaml"),
-    },
+    Example { id: "bad-image-detailed", text: include_str!("gallery/bad-image-detailed.yaml"), ..BAD_IMAGE },
+    Example { id: "proportional-detailed", text: include_str!("gallery/proportional-detailed.yaml"), ..PROPORTIONAL },
     Example {
         id: "pause",
         title: key("Pause and resume"),
@@ -98,26 +83,62 @@ pub const EXAMPLES: [Example; 13] = [
         ],
         text: include_str!("gallery/pause.yaml"),
     },
+    Example { id: "quota-detailed", text: include_str!("gallery/quota-detailed.yaml"), ..QUOTA },
+    Example { id: "deadline-detailed", text: include_str!("gallery/deadline-detailed.yaml"), ..DEADLINE },
     Example {
-        id: "quota",
-        title: key("A quota that is full"),
-        about: key("A quota of two Pods, and a Deployment that wants three."),
+        id: "slow-starter",
+        title: key("Liveness kills a slow starter"),
+        about: key("The new version needs 60 s to start; its liveness probe gives it about 30 s."),
         watch: &[
-            key("The third Pod is refused: ReplicaFailure is True, with the API server's words."),
-            key("At 0:30 the progress deadline passes. The condition says so, and nothing else changes."),
-            key("More quota comes at 1:00. The third Pod still waits: the ReplicaSet controller tries again ever more rarely."),
+            key("At 0:50 the liveness probe has failed three times, and the kubelet restarts the container."),
+            key("Each run needs 60 s again, so the Pod is never Ready. The three old Pods go on serving."),
+            key("A startup probe would hold the liveness probe back until the application answers."),
         ],
-        text: include_str!("gallery/quota.yaml"),
+        text: include_str!("gallery/slow-starter.yaml"),
     },
     Example {
-        id: "deadline",
-        title: key("The progress deadline"),
-        about: key("New Pods take 45 s to become ready; the progress deadline is 20 s."),
+        id: "missing-secret",
+        title: key("A missing Secret"),
+        about: key("The new version reads a password from a Secret that nobody has created."),
         watch: &[
-            key("At 0:40 Progressing becomes False, reason ProgressDeadlineExceeded. Nothing is rolled back."),
-            key("When a Pod becomes ready after all, the rollout goes on by itself, and completes."),
+            key("At 0:20 v2 is applied without an error: the API server does not check that the Secret exists."),
+            key("The new Pod gets a node, but no container: its status is CreateContainerConfigError."),
+            key("Once the Secret exists, the rollout goes on by itself."),
         ],
-        text: include_str!("gallery/deadline.yaml"),
+        text: include_str!("gallery/missing-secret.yaml"),
+    },
+    Example {
+        id: "volume-held",
+        title: key("The old Pod holds the volume"),
+        about: key("The new Pod waits for the volume, and the old Pod for the new one."),
+        watch: &[
+            key("At 0:20 the new Pod goes to another node. A ReadWriteOnce volume attaches to one node at a time."),
+            key("25 % of one rounds down to zero for maxUnavailable, so the old Pod stays and keeps the volume."),
+            key("Recreate would complete the rollout, with a gap in which nothing is available."),
+        ],
+        text: include_str!("gallery/volume-held.yaml"),
+    },
+    Example {
+        id: "no-room",
+        title: key("The surge does not fit"),
+        about: key("Three Pods fit on the nodes, but the rollout needs a fourth."),
+        watch: &[
+            key("Each node has 2 CPUs, and each Pod requests 1.5."),
+            key("From 0:20 the new Pod is Pending: Insufficient cpu. No old Pod may go before it is available."),
+            key("With maxUnavailable: 1, an old Pod makes room first, and the rollout completes."),
+        ],
+        text: include_str!("gallery/no-room.yaml"),
+    },
+    Example {
+        id: "anti-affinity",
+        title: key("Anti-affinity leaves no node"),
+        about: key("Three replicas that must not share a node, on three nodes."),
+        watch: &[
+            key("Each node has one old Pod, and the rule matches old and new Pods alike."),
+            key("From 0:20 the new Pod is Pending, although every node has room for it."),
+            key("With maxUnavailable: 1, an old Pod makes room first, and the rollout completes."),
+        ],
+        text: include_str!("gallery/anti-affinity.yaml"),
     },
     Example {
         id: "recreate",
@@ -129,17 +150,7 @@ pub const EXAMPLES: [Example; 13] = [
         ],
         text: include_str!("gallery/recreate.yaml"),
     },
-    Example {
-        id: "frontend",
-        title: key("Frontend, 25 replicas: v2 → v3"),
-        about: key("Twenty-five replicas go from v2 to v3, three above and two below."),
-        watch: &[
-            key("Available never falls below 23, and there are never more than 28 Pods."),
-            key("The first three new Pods and the first two old ones that go need no waiting."),
-            key("After that each step waits for a Pod to be available, 5 s after it is ready."),
-        ],
-        text: include_str!("gallery/frontend.yaml"),
-    },
+    Example { id: "frontend-detailed", text: include_str!("gallery/frontend-detailed.yaml"), ..FRONTEND },
     Example {
         id: "rollover",
         title: key("A rollout overtakes a rollout"),
@@ -184,3 +195,65 @@ pub const EXAMPLES: [Example; 13] = [
         text: include_str!("gallery/history.yaml"),
     },
 ];
+
+/// Examples with the simple model whose detailed versions have taken their place in the list. Other sites link to their addresses.
+static UNLISTED: [Example; 5] = [BAD_IMAGE, PROPORTIONAL, QUOTA, DEADLINE, FRONTEND];
+
+const BAD_IMAGE: Example = Example {
+    id: "bad-image",
+    title: key("A bad image, and undo"),
+    about: key("A typing mistake in the image stalls the rollout; undo ends it."),
+    watch: &[
+        key("At 1:00 nginx:1.91 is set, which does not exist. One new Pod cannot pull it."),
+        key("The three old Pods go on serving: the minimum protects them. Nothing is rolled back."),
+        key("After the undo at 1:30 the old ReplicaSet has a new revision: 2 has become 4."),
+    ],
+    text: include_str!("gallery/bad-image.yaml"),
+};
+
+const PROPORTIONAL: Example = Example {
+    id: "proportional",
+    title: key("Scale in the middle of a rollout"),
+    about: key("Ten replicas are scaled to fifteen in the middle of a rollout that is stuck."),
+    watch: &[
+        key("The rollout is stuck at 8 old and 5 new Pods."),
+        key("At 0:40 five more are wanted. They are shared out by size: 3 to the old ReplicaSet, 2 to the new one."),
+        key("Why shows the shares and what is left over."),
+    ],
+    text: include_str!("gallery/proportional.yaml"),
+};
+
+const QUOTA: Example = Example {
+    id: "quota",
+    title: key("A quota that is full"),
+    about: key("A quota of two Pods, and a Deployment that wants three."),
+    watch: &[
+        key("The third Pod is refused: ReplicaFailure is True, with the API server's words."),
+        key("After 30 s without progress the deadline passes. The condition says so, and nothing else changes."),
+        key("More quota comes at 1:00. The third Pod still waits: the ReplicaSet controller tries again ever more rarely."),
+    ],
+    text: include_str!("gallery/quota.yaml"),
+};
+
+const DEADLINE: Example = Example {
+    id: "deadline",
+    title: key("The progress deadline"),
+    about: key("New Pods take 45 s to become ready; the progress deadline is 20 s."),
+    watch: &[
+        key("At 0:41 Progressing becomes False, reason ProgressDeadlineExceeded. Nothing is rolled back."),
+        key("When a Pod becomes ready after all, the rollout goes on by itself, and completes."),
+    ],
+    text: include_str!("gallery/deadline.yaml"),
+};
+
+const FRONTEND: Example = Example {
+    id: "frontend",
+    title: key("Frontend, 25 replicas: v2 → v3"),
+    about: key("Twenty-five replicas go from v2 to v3, three above and two below."),
+    watch: &[
+        key("Available never falls below 23, and there are never more than 28 Pods."),
+        key("The first three new Pods and the first two old ones that go need no waiting."),
+        key("After that each step waits for a Pod to be available, 5 s after it is ready."),
+    ],
+    text: include_str!("gallery/frontend.yaml"),
+};

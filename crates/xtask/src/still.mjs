@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** As `FIRST_SCENARIO` and `HALF_WAY` in web/src/app/experiments.rs. A browser test compares the picture with the page. */
-const LINK = "scenario/frontend";
+const LINK = "scenario/frontend-detailed";
 const SECONDS = 50;
 
 const [folder] = process.argv.slice(2);

@@ -28,7 +28,7 @@ use storage::{ExperimentStorage, Summary};
 use yew::prelude::*;
 
 /// The scenario of a first visit, and the time at which it is half way, in milliseconds.
-const FIRST_SCENARIO: &str = "frontend";
+const FIRST_SCENARIO: &str = "frontend-detailed";
 const HALF_WAY: u64 = 50_000;
 /// The longest name of an experiment, in characters.
 const MAX_NAME: usize = 80;

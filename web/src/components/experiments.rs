@@ -4,7 +4,7 @@ use crate::app::{Action, DisplayAction, ExperimentView, ExperimentsAction, Lesso
 use crate::browser::dom::input_value;
 use crate::browser::{clock, files};
 use crate::words::{language, t, tf};
-use rollscope_playground::gallery::{EXAMPLES, Example};
+use rollscope_playground::gallery::{Example, LISTED};
 use yew::prelude::*;
 
 pub(crate) const EXPERIMENTS_ID: &str = "experiments";
@@ -44,7 +44,7 @@ fn content(experiment: &ExperimentView, act: &Callback<Action>) -> Html {
                 <p class="note">{ t("Choosing one begins a new experiment. The present one is kept.") }</p>
                 // Phones have no room for it in the top bar.
                 <div class="buttons"><button type="button" class="btn" onclick={act.reform(|_: MouseEvent| Action::Lesson(LessonAction::ToggleList))}>{ t("All lessons") }</button></div>
-                <ul class="picks">{ for EXAMPLES.iter().map(|example| example_button(example, experiment, act)) }</ul>
+                <ul class="picks scenarios">{ for LISTED.iter().map(|example| example_button(example, experiment, act)) }</ul>
             </section>
         </>
     }

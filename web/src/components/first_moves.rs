@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// Scenarios of the page, each with a short description.
 const SCENARIOS: [(&str, &str, &str); 2] = [
-    ("bad-image", key("A bad image, and undo"), key("A typing mistake stalls the rollout.")),
+    ("bad-image-detailed", key("A bad image, and undo"), key("A typing mistake stalls the rollout.")),
     ("recreate", key("Recreate"), key("All old Pods are deleted before the first new one is created.")),
 ];
 
