@@ -7,6 +7,7 @@ mod explain_moments;
 mod explain_next;
 mod explain_sums;
 mod failures;
+mod failures_detailed;
 mod files;
 mod fingerprints;
 mod gallery;

@@ -1,6 +1,9 @@
 //! Failures that users can choose: the commands that cause and end them, and a list of the active ones.
 //!
-//! Most of them are injections. Cordon, drain and quota are ordinary kubectl commands.
+//! Most of them are injections. Cordon, drain, quota, a missing Secret and full nodes are ordinary kubectl commands.
+
+mod room;
+mod secrets;
 
 use crate::branch::Branch;
 use crate::command::{Command, ScenarioInjection};
@@ -9,19 +12,25 @@ use crate::images::START;
 use crate::manifest::Manifest;
 use crate::scenario::{image_text, parse_injection, quoted};
 use rollscope_api::labels::{Selector, label_selector_as_selector};
-use rollscope_cluster::cluster::Cluster;
+use rollscope_api::pod::Pod;
+use rollscope_api::value::Value;
+use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::controllers::deployment::replica_sets::POD_TEMPLATE_HASH;
-use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
+use rollscope_cluster::kubelet::{Delay, Exit, Hang, ImageBehaviour};
 use rollscope_cluster::object::{Object, Resource};
 use std::time::Duration;
 
 pub use rollscope_cluster::controllers::Controller;
 pub use rollscope_cluster::injection::{Injection, PodAction};
+pub use room::{has_free_cpu, requests_cpu};
+pub use secrets::{unused_secret, used_secrets};
 
 /// Name of the quota that `Failure::quota` creates.
 const QUOTA: &str = "rollscope";
 /// The time from each start of a crashing container until it exits.
 const CRASH: Duration = Duration::from_secs(2);
+/// The time from each start until a container hangs or runs out of memory. Most are ready by then, so the rollout goes on.
+const LATE: Duration = Duration::from_secs(10);
 /// How much longer the containers of a slow image take to become ready.
 const SLOW: Duration = Duration::from_secs(60);
 
@@ -35,6 +44,10 @@ pub enum ImageFailure {
     Slow,
     /// The containers run, but never become ready.
     NeverReady,
+    /// The application stops answering ten seconds after each start.
+    Hangs,
+    /// The containers are killed with code 137 ten seconds after each start.
+    OutOfMemory,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,6 +86,17 @@ pub enum Failure {
     ControllerStopped(Controller),
     /// A quota, `namespace/name`, and its maximum number of Pods. `None` if it does not limit Pods.
     Quota(String, Option<u32>),
+    /// A Secret, `namespace/name`, that Pods need does not exist.
+    MissingSecret(String),
+    /// The next revision of a Deployment needs a Secret of its namespace that does not exist.
+    NextSecret {
+        deployment: String,
+        name: String,
+    },
+    /// Other Pods request all free CPU of the nodes.
+    NoRoom,
+    /// The same, and the next revision of this Deployment is the first to request CPU.
+    NextWithoutRoom(String),
 }
 
 impl Failure {
@@ -81,9 +105,73 @@ impl Failure {
         Failure::Quota(format!("{namespace}/{QUOTA}"), Some(pods))
     }
 
-    /// Returns the commands that cause the failure. An image of the draft may be one that the experiment does not know yet.
-    pub fn commands(&self, branch: &Branch, draft: &Manifest) -> Vec<Command> {
+    /// Returns whether the kubelet and the nodes of a cluster can show the failure.
+    pub fn is_simulated(&self, config: &ClusterConfig) -> bool {
         match self {
+            Failure::Image(_, failure) | Failure::NextImage { failure, .. } => {
+                config.is_detailed() || !matches!(failure, ImageFailure::Hangs | ImageFailure::OutOfMemory)
+            }
+            Failure::MissingSecret(_) | Failure::NextSecret { .. } => config.is_detailed(),
+            Failure::NoRoom | Failure::NextWithoutRoom(_) => config.has_capacity(),
+            _ => true,
+        }
+    }
+
+    /// Returns whether the application fails to answer, but has no probe that would keep its Pod from being Ready.
+    ///
+    /// The simple kubelet needs no probes. An application that hangs still accepts connections, so it passes a `tcpSocket` probe.
+    pub fn goes_unnoticed(&self, branch: &Branch, draft: &Manifest) -> bool {
+        let (Failure::Image(_, failure) | Failure::NextImage { failure, .. }) = self else { return false };
+        let probes = match failure {
+            ImageFailure::Slow | ImageFailure::NeverReady => ["readinessProbe", "startupProbe"],
+            ImageFailure::Hangs => ["readinessProbe", "livenessProbe"],
+            ImageFailure::PullFails | ImageFailure::Crashes | ImageFailure::OutOfMemory => return false,
+        };
+        let notices = |probe: &Value| *failure != ImageFailure::Hangs || probe.get("tcpSocket").is_none();
+        let has_no_probe = |container: Value| !probes.iter().filter_map(|probe| container.get(probe)).any(notices);
+        branch.config().is_detailed() && self.container(branch.cluster(), draft).is_some_and(has_no_probe)
+    }
+
+    /// Returns a container with the failing image: that of a Deployment, or else of the draft, or else of an old ReplicaSet.
+    fn container(&self, cluster: &Cluster, draft: &Manifest) -> Option<Value> {
+        let (store, main) = (cluster.store(), cluster.main_container());
+        let find = |spec: &Value, key: &str, text: &str| spec.list("containers").iter().find(|other| other.text(key) == text).cloned();
+        let image = match self {
+            Failure::Image(image, _) => image,
+            Failure::NextImage { deployment, .. } => {
+                let d = store.deployment(deployment)?;
+                return find(d.spec.template.spec.value(), "name", &main.of_deployment(d)?.name);
+            }
+            _ => return None,
+        };
+        let in_store = |resource| {
+            store.list(resource).find_map(|owner| match owner {
+                Object::Deployment(d) => find(d.spec.template.spec.value(), "image", image),
+                Object::ReplicaSet(rs) => find(rs.spec.template.spec.value(), "image", image),
+                _ => None,
+            })
+        };
+        let in_draft = || draft.objects().iter().find_map(|object| find(object.pod_spec.as_deref()?, "image", image));
+        in_store(Resource::Deployments).or_else(in_draft).or_else(|| in_store(Resource::ReplicaSets))
+    }
+
+    /// Returns whether this obstacle keeps a Pod from starting.
+    pub(crate) fn blocks(&self, pod: &Pod) -> bool {
+        match self {
+            Failure::MissingSecret(secret) => {
+                secrets::secrets_of(&pod.spec).any(|needed| secret.split_once('/') == Some((&pod.metadata.namespace, &needed.name)))
+            }
+            Failure::NoRoom => pod.status.condition("PodScheduled").is_some_and(|condition| condition.message.contains("Insufficient cpu")),
+            _ => false,
+        }
+    }
+
+    /// Returns the commands that cause the failure, or none if it is not simulated. An image of the draft may be one that the experiment
+    /// does not know yet.
+    pub fn commands(&self, branch: &Branch, draft: &Manifest) -> Vec<Command> {
+        let cluster = branch.cluster();
+        match self {
+            _ if !self.is_simulated(branch.config()) => Vec::new(),
             Failure::Image(image, failure) => vec![inject_image(image, &failing(&branch.working_behaviour(image, draft), *failure))],
             Failure::NextImage { deployment, image, failure } => {
                 let broken = failing(&branch.working_behaviour(image, draft), *failure);
@@ -92,7 +180,7 @@ impl Failure {
             Failure::Pods(pods, failure) => vec![inject_pods(pods, pod_action(*failure))],
             Failure::NodeDown(node) => vec![inject("node", node, "down")],
             Failure::Cordoned(node) => vec![kubectl(format!("cordon {node}"))],
-            Failure::Drained(node) => drain(branch.cluster(), node),
+            Failure::Drained(node) => drain(cluster, node),
             Failure::ControllerStopped(controller) => vec![inject("controller", &controller_name(*controller), "stopped")],
             Failure::Quota(key, pods) => {
                 let (namespace, name) = key.split_once('/').unwrap_or(("default", key));
@@ -100,6 +188,15 @@ impl Failure {
                 vec![Command::Apply(format!(
                     "apiVersion: v1\nkind: ResourceQuota\nmetadata:\n  name: {name}\n  namespace: {namespace}\nspec:\n  hard:\n    pods: {pods}\n"
                 ).into())]
+            }
+            Failure::MissingSecret(key) => {
+                let (namespace, name) = key.split_once('/').unwrap_or(("default", key));
+                vec![kubectl(format!("delete secret {name} -n {namespace}"))]
+            }
+            Failure::NextSecret { deployment, name } => secrets::require(cluster, deployment, name).into_iter().collect(),
+            Failure::NoRoom => vec![room::fill(cluster)],
+            Failure::NextWithoutRoom(deployment) => {
+                [room::fill(cluster)].into_iter().chain(room::request_cpu(cluster, deployment)).collect()
             }
         }
     }
@@ -117,6 +214,12 @@ impl Failure {
                 let (namespace, name) = key.split_once('/').unwrap_or(("default", key));
                 vec![kubectl(format!("delete resourcequota {name} -n {namespace}"))]
             }
+            Failure::MissingSecret(key) => vec![secrets::create(branch.cluster(), key)],
+            Failure::NextSecret { deployment, name } => {
+                let namespace = deployment.split('/').next().unwrap_or_default();
+                vec![secrets::create(branch.cluster(), &format!("{namespace}/{name}"))]
+            }
+            Failure::NoRoom | Failure::NextWithoutRoom(_) => vec![room::free()],
         }
     }
 }
@@ -127,6 +230,7 @@ impl Experiment {
         let commands = failure.commands(self.branch(), draft);
         if let Failure::Image(image, _) | Failure::NextImage { image, .. } = failure
             && self.branch().is_new(image)
+            && !commands.is_empty()
         {
             let working = self.branch().working_behaviour(image, draft);
             self.describe_image(image, working);
@@ -157,7 +261,14 @@ pub fn in_force(branch: &Branch, images: &[String]) -> Vec<Failure> {
         Some(Failure::Quota(stored.metadata.key().into(), pods.and_then(|pods| pods.parse().ok())))
     };
     failures.extend(cluster.store().list(Resource::ResourceQuotas).filter_map(quota));
+    failures.extend(obstacles(cluster));
     failures
+}
+
+/// Returns the active failures that keep new Pods from starting, whatever their image: missing Secrets and filled nodes.
+pub(crate) fn obstacles(cluster: &Cluster) -> Vec<Failure> {
+    let missing = cluster.kubelets().is_detailed().then(|| secrets::missing(cluster));
+    missing.into_iter().flatten().map(Failure::MissingSecret).chain(room::is_filled(cluster).then_some(Failure::NoRoom)).collect()
 }
 
 /// Returns the Pods that injections have made unready, and that still are.
@@ -197,7 +308,9 @@ pub fn pod_selector(cluster: &Cluster, deployment: &str, hash: Option<&str>) -> 
 fn image_failure(behaviour: &ImageBehaviour, working: &ImageBehaviour) -> Option<ImageFailure> {
     match behaviour {
         ImageBehaviour { pull_fails: true, .. } => Some(ImageFailure::PullFails),
-        ImageBehaviour { crash: Some(_), .. } => Some(ImageFailure::Crashes),
+        ImageBehaviour { crash: Some(_), exit: Exit::Error, .. } => Some(ImageFailure::Crashes),
+        ImageBehaviour { crash: Some(_), exit: Exit::OutOfMemory, .. } => Some(ImageFailure::OutOfMemory),
+        ImageBehaviour { hangs: Some(_), .. } => Some(ImageFailure::Hangs),
         ImageBehaviour { ready: None, .. } => Some(ImageFailure::NeverReady),
         _ if *behaviour == failing(working, ImageFailure::Slow) => Some(ImageFailure::Slow),
         _ => None,
@@ -210,7 +323,11 @@ fn failing(working: &ImageBehaviour, failure: ImageFailure) -> ImageBehaviour {
     let working = working.clone();
     match failure {
         ImageFailure::PullFails => ImageBehaviour { pull_fails: true, ..working },
-        ImageFailure::Crashes => ImageBehaviour { start, crash: Some(CRASH), ..working },
+        ImageFailure::Crashes => ImageBehaviour { start, crash: Some(CRASH), exit: Exit::Error, ..working },
+        ImageFailure::OutOfMemory => ImageBehaviour { start, crash: Some(LATE), exit: Exit::OutOfMemory, ..working },
+        ImageFailure::Hangs => ImageBehaviour { start, hangs: Some(Hang { after: LATE, lasts: None }), ..working },
+        // `ready: alone` has no time that could be made longer.
+        ImageFailure::Slow if working.needs_lock => ImageBehaviour { start: start.map(|start| start.longer_by(SLOW)), ..working },
         ImageFailure::Slow => ImageBehaviour { start, ready: working.ready.map(|ready| ready.longer_by(SLOW)), ..working },
         ImageFailure::NeverReady => ImageBehaviour { start, ready: None, ..working },
     }
@@ -233,7 +350,9 @@ pub(crate) fn known_behaviour(branch: &Branch, image: &str) -> ImageBehaviour {
 /// Returns the behaviour of an image that has failed from the start as it would be without the failure.
 fn mended(behaviour: ImageBehaviour) -> ImageBehaviour {
     let ready = behaviour.ready.or(ImageBehaviour::default().ready);
-    ImageBehaviour { ready, pull_fails: false, crash: None, ..behaviour }
+    // To complete is no failure: init containers must.
+    let (crash, exit) = if behaviour.exit == Exit::Completed { (behaviour.crash, Exit::Completed) } else { (None, Exit::Error) };
+    ImageBehaviour { ready, pull_fails: false, crash, exit, hangs: None, ..behaviour }
 }
 
 /// Returns the name of a controller in scenario files: `deployment`.

@@ -111,7 +111,7 @@ impl Manifest {
 
     /// Returns whether the page itself applies manifests like this one, so that it is not what the user is working on.
     pub fn is_auxiliary(&self) -> bool {
-        self.is_only("ResourceQuota") || self.is_assumed()
+        self.is_only("ResourceQuota") || self.is_assumed() || self.fills_nodes()
     }
 
     /// Parses the text again and returns the objects themselves.

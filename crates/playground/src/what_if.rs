@@ -5,6 +5,7 @@
 
 use crate::branch::{Branch, HORIZON};
 use crate::command::{Command, Input, ScenarioInjection};
+use crate::failures::{Failure, obstacles};
 use crate::forecast::{Forecast, forecast};
 use crate::records::newly_failing_pod;
 use crate::rollout::deployment_of_pod;
@@ -13,8 +14,8 @@ use crate::simulation::{Done, Simulation};
 use rollscope_api::pod::Pod;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::injection::Injection;
-use rollscope_cluster::kubelet::MainContainer;
+use rollscope_cluster::injection::{Injection, PodAction};
+use rollscope_cluster::kubelet::{Container, Exit};
 use rollscope_cluster::object::Object;
 use rollscope_cluster::time::SimTime;
 use std::collections::{BTreeMap, VecDeque};
@@ -44,6 +45,8 @@ pub struct Trial {
     series: Series,
     /// Images that fail, also for Pods that start later.
     failing_images: Vec<String>,
+    /// Missing Secrets and filled nodes that the commands have caused.
+    obstacles: Vec<Failure>,
     /// The keys of all Pods that are hit, each with the key of its Deployment, if it has one.
     hit: BTreeMap<String, Option<String>>,
     is_over: bool,
@@ -100,6 +103,7 @@ impl Trial {
             has_begun: false,
             series: Series::default(),
             failing_images: Vec::new(),
+            obstacles: Vec::new(),
             hit: BTreeMap::new(),
             is_over: false,
         }
@@ -129,7 +133,9 @@ impl Trial {
         } else if let Some(next) = self.commands.pop_front() {
             self.has_begun = true;
             self.simulation.take_changes();
+            let known = obstacles(&self.simulation.cluster);
             self.simulation.run(&next);
+            self.obstacles.extend(obstacles(&self.simulation.cluster).into_iter().filter(|obstacle| !known.contains(obstacle)));
             command = Some(next);
             true
         } else {
@@ -156,7 +162,7 @@ impl Trial {
         self.hit.extend(failing.chain(changes.iter().filter_map(newly_deleted_pod)).map(|pod| hit(&self.simulation.cluster, pod)));
         if let Command::Inject(ScenarioInjection { injection, .. }) = command {
             let cluster = &self.simulation.cluster;
-            let concerned = cluster.store().pods().filter(|pod| pod.is_active() && concerns(cluster.main_container(), &injection, pod));
+            let concerned = cluster.store().pods().filter(|pod| pod.is_active() && concerns(cluster, &injection, pod));
             self.hit.extend(concerned.map(|pod| hit(cluster, pod)));
             if let Injection::Image { name, .. } = injection {
                 self.failing_images.push(name);
@@ -164,8 +170,10 @@ impl Trial {
         }
     }
 
-    /// Records new Pods whose image fails.
+    /// Records new Pods whose image fails, or that meet an obstacle.
     fn record_new_pods(&mut self, changes: &[Change]) {
+        let is_blocked = |pod: &&Pod| self.obstacles.iter().any(|obstacle| obstacle.blocks(pod));
+        self.hit.extend(changes.iter().filter_map(unbound_pod).filter(is_blocked).map(|pod| hit(&self.simulation.cluster, pod)));
         let main = self.simulation.cluster.main_container();
         let is_hit = |pod: &&Pod| self.failing_images.iter().any(|image| main.image_of_pod(pod) == image);
         self.hit.extend(changes.iter().filter_map(newly_bound_pod).filter(is_hit).map(|pod| hit(&self.simulation.cluster, pod)));
@@ -208,9 +216,12 @@ impl Outcome {
 }
 
 /// Returns whether an injection keeps a Pod from becoming or staying ready.
-fn concerns(main: MainContainer, injection: &Injection, pod: &Pod) -> bool {
+fn concerns(cluster: &Cluster, injection: &Injection, pod: &Pod) -> bool {
+    let has_just_crashed = |container: &Container| container.runs.last().is_some_and(|run| run.exit == Some((cluster.now(), Exit::Error)));
     match injection {
-        Injection::Image { name, .. } => !pod.is_ready() && main.image_of_pod(pod) == name,
+        Injection::Image { name, .. } => !pod.is_ready() && cluster.main_container().image_of_pod(pod) == name,
+        // The detailed kubelet only reports a crash after its next relist.
+        Injection::Pods { action: PodAction::Crash, .. } => cluster.kubelets().containers(pod.metadata.uid).iter().any(has_just_crashed),
         Injection::Node { name, down } => *down && *pod.node_name == **name,
         _ => false,
     }
@@ -238,6 +249,14 @@ fn newly_deleted_pod(change: &Change) -> Option<&Pod> {
 fn newly_bound_pod(change: &Change) -> Option<&Pod> {
     match (&change.old, &change.new) {
         (Some(Object::Pod(old)), Some(Object::Pod(new))) if old.node_name.is_empty() && !new.node_name.is_empty() => Some(new),
+        _ => None,
+    }
+}
+
+/// Returns the Pod of a change if it has no node yet.
+fn unbound_pod(change: &Change) -> Option<&Pod> {
+    match &change.new {
+        Some(Object::Pod(new)) if new.node_name.is_empty() => Some(new),
         _ => None,
     }
 }

@@ -94,7 +94,7 @@ fn effect(view: &FailuresView) -> Html {
         (None, _) => {
             html! { <span class="note">{ t("Choose a failure to see what it would do. Nothing happens before you press Inject.") }</span> }
         }
-        (Some(kind), None) => html! { kind.nothing_to_hit() },
+        (Some(_), None) => html! { view.why_not },
         (Some(_), Some(failure)) => html! {
             <>
                 <b>{ &failure.sentence }</b>{ t(" ") }

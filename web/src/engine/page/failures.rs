@@ -11,7 +11,9 @@ use crate::words::{t, tf};
 pub(crate) use consequence::Consequence;
 use consequence::consequence;
 pub(crate) use kinds::{FailureKind, GROUPS, Group};
-use rollscope_playground::failures::{Controller, Failure, in_force, pod_selector};
+use rollscope_playground::failures::{
+    Controller, Failure, has_free_cpu, in_force, pod_selector, requests_cpu, unused_secret, used_secrets,
+};
 use rollscope_playground::manifest::{Manifest, ManifestObject};
 use rollscope_playground::view::{DeploymentView, Snapshot};
 use rollscope_playground::what_if::Outcome;
@@ -69,6 +71,8 @@ pub(crate) struct FailuresView {
     pub injected: Option<String>,
     /// The described failure. `None` if there is nothing that it could hit.
     pub possible: Option<PossibleFailure>,
+    /// Says why the described failure is not possible, in case it is not.
+    pub why_not: &'static str,
     /// The described failure, if it is aimed.
     pub aimed: Option<FailureKind>,
     /// Names of the Pods that the aimed failure would hit.
@@ -117,12 +121,13 @@ impl Engine {
             current: choices.current,
             described,
             injected: choices.injected.as_ref().filter(|_| described.is_none()).map(|injected| describe_injected(injected, outlook)),
-            possible: described.and_then(|kind| context.possible(kind)),
+            possible: described.filter(|kind| context.is_simulated(*kind)).and_then(|kind| context.possible(kind)),
+            why_not: described.map_or("", |kind| kind.why_not(context.is_simulated(kind))),
             aimed: choices.aimed.filter(|_| !selection.is_playing),
             active: Vec::new(),
             aimed_pods: Rc::default(),
         };
-        view.active = active.into_iter().map(active_failure).collect();
+        view.active = active.into_iter().map(|failure| active_failure(failure, self.branch(), &selection.draft)).collect();
         // Pods without a Deployment have no forecast.
         let has_forecast = |shown: &&DeploymentView| snapshot.deployments.iter().any(|deployment| deployment.key == shown.key);
         let deployment = deployment.filter(has_forecast).filter(|_| !selection.is_playing);
@@ -165,6 +170,10 @@ struct Context<'a> {
 }
 
 impl Context<'_> {
+    fn is_simulated(&self, kind: FailureKind) -> bool {
+        kind.failure("", None, "").is_simulated(self.engine.branch().config())
+    }
+
     /// Returns `None` if there is nothing to hit.
     fn possible(&self, kind: FailureKind) -> Option<PossibleFailure> {
         let choices = &self.selection.failures;
@@ -174,9 +183,16 @@ impl Context<'_> {
         let (target, label) = chosen.or(targets.first()).cloned()?;
         let first_count = if matches!(kind, FailureKind::DeletePods | FailureKind::EvictPods) { Some(1) } else { None };
         let count = choices.counts.get(&kind).copied().unwrap_or(first_count);
+        let (branch, cluster) = (self.engine.branch(), self.engine.branch().cluster());
         let failure = match (kind.failure(&target, count, self.namespace()), self.deployment) {
             (Failure::Image(image, failure), Some(deployment)) if self.next_image().as_ref() == Some(&image) => {
                 Failure::NextImage { deployment: deployment.key.clone(), image, failure }
+            }
+            (Failure::MissingSecret(_), Some(deployment)) if target == unused_secret(cluster, &deployment.key) => {
+                Failure::NextSecret { deployment: deployment.key.clone(), name: target.clone() }
+            }
+            (Failure::NoRoom, Some(deployment)) if self.has_deployment() && !requests_cpu(cluster, &deployment.key) => {
+                Failure::NextWithoutRoom(deployment.key.clone())
             }
             (failure, _) => failure,
         };
@@ -185,11 +201,16 @@ impl Context<'_> {
             target,
             counts: if kind.is_about_pods() { vec![Some(1), Some(2), Some(5), None] } else { Vec::new() },
             count,
-            sentence: sentence(&failure, &label),
+            sentence: sentence(&failure, &label, failure.goes_unnoticed(branch, &self.selection.draft)),
             failure,
             is_computing: false,
             consequence: None,
         })
+    }
+
+    /// False if the stage is empty, or shows Pods without a Deployment.
+    fn has_deployment(&self) -> bool {
+        self.deployment.is_some_and(|shown| self.engine.branch().cluster().store().deployment(&shown.key).is_some())
     }
 
     /// The namespace of the Deployment.
@@ -204,6 +225,9 @@ impl Context<'_> {
             _ if kind.is_about_image() => self.image_targets(),
             _ if kind.is_about_node() => self.nodes(kind).into_iter().map(named_alike).collect(),
             _ if kind.is_about_pods() => self.pods(),
+            FailureKind::NoRoom if has_free_cpu(self.engine.branch().cluster()) => vec![(String::new(), t("All nodes").to_string())],
+            FailureKind::NoRoom => Vec::new(),
+            FailureKind::MissingSecret => self.secrets(),
             FailureKind::Quota => self.quotas().into_iter().map(|pods| (pods.to_string(), tf("{} Pods", &[&pods]))).collect(),
             _ => Controller::all().map(|controller| (controller.kind().to_lowercase(), controller.kind().to_string())).collect(),
         }
@@ -270,6 +294,15 @@ impl Context<'_> {
         let with_pods = deployment.replica_sets.iter().filter(|rs| rs.desired > 0 && !rs.hash.is_empty());
         let each = with_pods.filter_map(|rs| Some((selector(Some(&rs.hash))?, rs.tag.clone())));
         all.into_iter().chain(each).collect()
+    }
+
+    /// The Secrets that the Deployment uses, and one that its next revision could need.
+    fn secrets(&self) -> Vec<(String, String)> {
+        let Some(deployment) = self.deployment.filter(|_| self.has_deployment()) else { return Vec::new() };
+        let cluster = self.engine.branch().cluster();
+        let used = used_secrets(cluster, &deployment.key).into_iter().map(|name| (name.clone(), name));
+        let unused = unused_secret(cluster, &deployment.key);
+        used.chain([(unused.clone(), tf("{}, a new one", &[&unused]))]).collect()
     }
 
     /// Sizes of a quota: the Pods that the namespace holds now, a few more, and half as many. Empty if there is a quota.

@@ -200,6 +200,7 @@ fn label(branch: &Branch, input: &Input, deployment: &str) -> (String, MarkKind)
     let command = &input.command;
     match command {
         Command::Apply(manifest) if manifest.is_only("ResourceQuota") => (t("quota").to_string(), MarkKind::Failure),
+        Command::Apply(manifest) if manifest.fills_nodes() => (t("no room").to_string(), MarkKind::Failure),
         Command::Apply(manifest) if manifest.is_assumed() => (t("assumed").to_string(), MarkKind::Command),
         Command::Inject(injection) if matches!(injection.injection, Injection::Nodes(_)) => {
             (injection_label(&injection.text), MarkKind::Command)

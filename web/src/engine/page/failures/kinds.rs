@@ -10,14 +10,18 @@ pub(crate) enum FailureKind {
     CrashLoop,
     SlowStart,
     NeverReady,
+    Hangs,
+    OutOfMemory,
     NodeDown,
     DrainNode,
     CordonNode,
+    NoRoom,
     DeletePods,
     CrashPods,
     UnreadyPods,
     EvictPods,
     Quota,
+    MissingSecret,
     ControllerStops,
 }
 
@@ -31,11 +35,18 @@ pub(crate) struct Group {
 pub(crate) const GROUPS: [Group; 4] = [
     Group {
         name: || t("Image"),
-        kinds: &[FailureKind::PullFails, FailureKind::CrashLoop, FailureKind::SlowStart, FailureKind::NeverReady],
+        kinds: &[
+            FailureKind::PullFails,
+            FailureKind::CrashLoop,
+            FailureKind::SlowStart,
+            FailureKind::NeverReady,
+            FailureKind::Hangs,
+            FailureKind::OutOfMemory,
+        ],
     },
-    Group { name: || t("Node"), kinds: &[FailureKind::NodeDown, FailureKind::DrainNode, FailureKind::CordonNode] },
+    Group { name: || t("Node"), kinds: &[FailureKind::NodeDown, FailureKind::DrainNode, FailureKind::CordonNode, FailureKind::NoRoom] },
     Group { name: || "Pod", kinds: &[FailureKind::DeletePods, FailureKind::CrashPods, FailureKind::UnreadyPods, FailureKind::EvictPods] },
-    Group { name: || t("Other"), kinds: &[FailureKind::Quota, FailureKind::ControllerStops] },
+    Group { name: || t("Other"), kinds: &[FailureKind::Quota, FailureKind::MissingSecret, FailureKind::ControllerStops] },
 ];
 
 impl FailureKind {
@@ -46,6 +57,10 @@ impl FailureKind {
             FailureKind::CrashLoop => "failure-crash-loop",
             FailureKind::SlowStart => "failure-slow",
             FailureKind::NeverReady => "failure-never-ready",
+            FailureKind::Hangs => "failure-hangs",
+            FailureKind::OutOfMemory => "failure-out-of-memory",
+            FailureKind::NoRoom => "failure-no-room",
+            FailureKind::MissingSecret => "failure-secret",
             FailureKind::NodeDown => "failure-node-down",
             FailureKind::DrainNode => "failure-drain",
             FailureKind::CordonNode => "failure-cordon",
@@ -65,6 +80,10 @@ impl FailureKind {
             FailureKind::CrashLoop => t("Crash loop"),
             FailureKind::SlowStart => t("Slow"),
             FailureKind::NeverReady => t("Never ready"),
+            FailureKind::Hangs => t("Hangs"),
+            FailureKind::OutOfMemory => t("Out of memory"),
+            FailureKind::NoRoom => t("No room"),
+            FailureKind::MissingSecret => t("Missing Secret"),
             FailureKind::NodeDown => t("Down"),
             FailureKind::DrainNode => t("Drain"),
             FailureKind::CordonNode => t("Cordon"),
@@ -77,9 +96,15 @@ impl FailureKind {
         }
     }
 
-    /// Says why there is nothing that could fail in this way.
-    pub(crate) fn nothing_to_hit(self) -> &'static str {
+    /// Says why nothing can fail in this way: the experiment's model lacks it, or else there is no target.
+    pub(super) fn why_not(self, is_simulated: bool) -> &'static str {
         match self {
+            FailureKind::NoRoom if !is_simulated => {
+                t("The nodes of this experiment have no capacity, so every Pod fits. Begin a new experiment to try it.")
+            }
+            _ if !is_simulated => t("This experiment has the simple kubelet, which cannot show this. Begin a new experiment to try it."),
+            FailureKind::NoRoom => t("The nodes have been filled already."),
+            FailureKind::MissingSecret => t("There is no Deployment with a Secret left to lose."),
             _ if self.is_about_image() => t("No other image is known yet."),
             _ if self.is_about_node() => t("No other node is left."),
             _ if self.is_about_pods() => t("There are no Pods yet."),
@@ -104,7 +129,7 @@ impl FailureKind {
     }
 
     pub(super) fn is_about_image(self) -> bool {
-        matches!(self, FailureKind::PullFails | FailureKind::CrashLoop | FailureKind::SlowStart | FailureKind::NeverReady)
+        matches!(self.failure("", None, ""), Failure::Image(..))
     }
 
     pub(super) fn is_about_node(self) -> bool {
@@ -124,6 +149,10 @@ impl FailureKind {
             FailureKind::CrashLoop => Failure::Image(name, ImageFailure::Crashes),
             FailureKind::SlowStart => Failure::Image(name, ImageFailure::Slow),
             FailureKind::NeverReady => Failure::Image(name, ImageFailure::NeverReady),
+            FailureKind::Hangs => Failure::Image(name, ImageFailure::Hangs),
+            FailureKind::OutOfMemory => Failure::Image(name, ImageFailure::OutOfMemory),
+            FailureKind::NoRoom => Failure::NoRoom,
+            FailureKind::MissingSecret => Failure::MissingSecret(format!("{namespace}/{target}")),
             FailureKind::NodeDown => Failure::NodeDown(name),
             FailureKind::DrainNode => Failure::Drained(name),
             FailureKind::CordonNode => Failure::Cordoned(name),
@@ -146,8 +175,8 @@ mod tests {
         let cases = [
             (FailureKind::PullFails, "ArrowRight", Some(FailureKind::CrashLoop)),
             (FailureKind::PullFails, "ArrowUp", Some(FailureKind::PullFails)),
-            (FailureKind::NeverReady, "ArrowRight", Some(FailureKind::NeverReady)),
-            (FailureKind::NeverReady, "ArrowDown", Some(FailureKind::CordonNode)),
+            (FailureKind::OutOfMemory, "ArrowRight", Some(FailureKind::OutOfMemory)),
+            (FailureKind::OutOfMemory, "ArrowDown", Some(FailureKind::NoRoom)),
             (FailureKind::EvictPods, "ArrowDown", Some(FailureKind::ControllerStops)),
             (FailureKind::Quota, "ArrowDown", Some(FailureKind::Quota)),
             (FailureKind::Quota, "Enter", None),

@@ -3,31 +3,22 @@
 use super::ActiveFailure;
 use crate::engine::page::apply::describe;
 use crate::words::{t, tf};
+use rollscope_playground::branch::Branch;
 use rollscope_playground::failures::{Failure, ImageFailure, Injection, PodAction, PodFailure};
+use rollscope_playground::manifest::Manifest;
 use rollscope_playground::scenario::{format_duration, parse_injection};
 use rollscope_words::key;
 
-/// Says what a failure does, or what is the case from now on. `target` is the label of its Pods.
-pub(super) fn sentence(failure: &Failure, target: &str) -> String {
+/// Says what a failure does, or what is the case from now on. `target` is the label of its Pods or its Secret.
+pub(super) fn sentence(failure: &Failure, target: &str, goes_unnoticed: bool) -> String {
     match failure {
-        Failure::Image(image, ImageFailure::PullFails) => {
-            tf("{} cannot be pulled any more. Pods that have started keep running.", &[&without_registry(image)])
-        }
-        Failure::Image(image, ImageFailure::Crashes) => tf("New containers of {} crash 2 s after each start.", &[&without_registry(image)]),
-        Failure::Image(image, ImageFailure::Slow) => {
-            tf("New containers of {} take 1 min longer to become ready.", &[&without_registry(image)])
-        }
-        Failure::Image(image, ImageFailure::NeverReady) => {
-            tf("New containers of {} run, but never become ready.", &[&without_registry(image)])
-        }
-        Failure::NextImage { image, failure, .. } => {
-            let english = match failure {
-                ImageFailure::PullFails => key("The next version, {}, is rolled out. It cannot be pulled."),
-                ImageFailure::Crashes => key("The next version, {}, is rolled out. Its containers crash 2 s after each start."),
-                ImageFailure::Slow => key("The next version, {}, is rolled out. Its containers take 1 min longer to become ready."),
-                ImageFailure::NeverReady => key("The next version, {}, is rolled out. Its containers run, but never become ready."),
-            };
-            tf(english, &[&without_registry(image)])
+        Failure::Image(image, failure) => tf(image_sentences(*failure, goes_unnoticed)[0], &[&without_registry(image)]),
+        Failure::NextImage { image, failure, .. } => tf(image_sentences(*failure, goes_unnoticed)[1], &[&without_registry(image)]),
+        Failure::MissingSecret(_) => tf("The Secret {} is deleted. Containers that have started keep running.", &[&target]),
+        Failure::NextSecret { name, .. } => tf("A new revision is rolled out. It needs the Secret {}, which does not exist.", &[name]),
+        Failure::NoRoom => t("Other Pods request all CPU that is free on the nodes.").to_string(),
+        Failure::NextWithoutRoom(_) => {
+            t("Other Pods request all free CPU. These Pods request none, so a revision that requests 100m is rolled out.").to_string()
         }
         Failure::NodeDown(node) => tf("{} goes down.", &[node]),
         Failure::Drained(node) => tf("{} is drained: it takes no new Pods, and its Pods are evicted.", &[node]),
@@ -55,6 +46,57 @@ pub(super) fn sentence(failure: &Failure, target: &str) -> String {
     }
 }
 
+/// Returns the keys for a failing image: as it is, as the next version, and in the list of active failures.
+fn image_sentences(failure: ImageFailure, goes_unnoticed: bool) -> [&'static str; 3] {
+    match (failure, goes_unnoticed) {
+        (ImageFailure::PullFails, _) => [
+            key("{} cannot be pulled any more. Pods that have started keep running."),
+            key("The next version, {}, is rolled out. It cannot be pulled."),
+            key("{} cannot be pulled"),
+        ],
+        (ImageFailure::Crashes, _) => [
+            key("New containers of {} crash 2 s after each start."),
+            key("The next version, {}, is rolled out. Its containers crash 2 s after each start."),
+            key("{} crashes"),
+        ],
+        (ImageFailure::OutOfMemory, _) => [
+            key("New containers of {} run out of memory 10 s after each start."),
+            key("The next version, {}, is rolled out. Its containers run out of memory 10 s after each start."),
+            key("{} runs out of memory"),
+        ],
+        (ImageFailure::Slow, false) => [
+            key("New containers of {} take 1 min longer to become ready."),
+            key("The next version, {}, is rolled out. Its containers take 1 min longer to become ready."),
+            key("{} takes 1 min longer to become ready"),
+        ],
+        (ImageFailure::Slow, true) => [
+            key("New containers of {} take 1 min longer to answer. Without a readiness probe, they are Ready anyway."),
+            key("The next version, {}, is rolled out. It takes 1 min longer to answer. Without a readiness probe, it is Ready anyway."),
+            key("{} takes 1 min longer to answer"),
+        ],
+        (ImageFailure::NeverReady, false) => [
+            key("New containers of {} run, but never become ready."),
+            key("The next version, {}, is rolled out. Its containers run, but never become ready."),
+            key("{} is never ready"),
+        ],
+        (ImageFailure::NeverReady, true) => [
+            key("New containers of {} never answer. Without a readiness probe, they are Ready anyway."),
+            key("The next version, {}, is rolled out. It never answers. Without a readiness probe, it is Ready anyway."),
+            key("{} never answers"),
+        ],
+        (ImageFailure::Hangs, false) => [
+            key("New containers of {} stop answering 10 s after each start."),
+            key("The next version, {}, is rolled out. Its containers stop answering 10 s after each start."),
+            key("{} hangs"),
+        ],
+        (ImageFailure::Hangs, true) => [
+            key("New containers of {} stop answering after 10 s. No probe notices, so they stay Ready."),
+            key("The next version, {}, is rolled out. It stops answering after 10 s. No probe notices, so it stays Ready."),
+            key("{} hangs"),
+        ],
+    }
+}
+
 /// `gb-frontend:v3` for `gcr.io/google-samples/gb-frontend:v3`.
 fn without_registry(image: &str) -> &str {
     image.rsplit('/').next().unwrap_or(image)
@@ -70,9 +112,16 @@ fn count_word(count: Option<usize>) -> String {
 }
 
 /// A failure that lasts, and its effect in words.
-pub(super) fn active_failure(failure: Failure) -> ActiveFailure {
+pub(super) fn active_failure(failure: Failure, branch: &Branch, draft: &Manifest) -> ActiveFailure {
+    let goes_unnoticed = failure.goes_unnoticed(branch, draft);
     let text = match &failure {
-        Failure::Image(image, failure) | Failure::NextImage { image, failure, .. } => image_text(image, *failure),
+        Failure::Image(image, failure) | Failure::NextImage { image, failure, .. } => {
+            tf(image_sentences(*failure, goes_unnoticed)[2], &[&without_registry(image)])
+        }
+        Failure::MissingSecret(name) | Failure::NextSecret { name, .. } => {
+            tf("The Secret {} is missing", &[&name.rsplit('/').next().unwrap_or(name)])
+        }
+        Failure::NoRoom | Failure::NextWithoutRoom(_) => t("Other Pods fill the nodes").to_string(),
         Failure::NodeDown(node) => tf("{} is down", &[node]),
         Failure::Cordoned(node) | Failure::Drained(node) => tf("{} is cordoned", &[node]),
         Failure::ControllerStopped(controller) => tf("The {} controller is stopped", &[&controller.kind()]),
@@ -82,19 +131,19 @@ pub(super) fn active_failure(failure: Failure) -> ActiveFailure {
         Failure::Quota(key, None) => tf("Quota {}", &[&key.rsplit('/').next().unwrap_or(key)]),
         Failure::Pods(pods, _) => tf("{} not ready", &[&count_word(pods.count)]),
     };
-    let note = matches!(failure, Failure::Quota(_, Some(_)))
-        .then(|| t("Refused Pods are tried again ever more rarely. After a change of the quota, that can take minutes."));
-    ActiveFailure { text, note, failure }
+    ActiveFailure { text, note: caveat(&failure), failure }
 }
 
-fn image_text(image: &str, failure: ImageFailure) -> String {
-    let text = match failure {
-        ImageFailure::PullFails => key("{} cannot be pulled"),
-        ImageFailure::Crashes => key("{} crashes"),
-        ImageFailure::Slow => key("{} takes 1 min longer to become ready"),
-        ImageFailure::NeverReady => key("{} is never ready"),
-    };
-    tf(text, &[&without_registry(image)])
+/// Says what lifting a failure does not do, or not at once.
+fn caveat(failure: &Failure) -> Option<&'static str> {
+    match failure {
+        Failure::Quota(_, Some(_)) => {
+            Some(t("Refused Pods are tried again ever more rarely. After a change of the quota, that can take minutes."))
+        }
+        Failure::Image(_, ImageFailure::Hangs) => Some(t("Lifting it does not help containers that are still Ready: they need a restart.")),
+        Failure::MissingSecret(_) => Some(t("Lifting it creates the Secret with placeholder values.")),
+        _ => None,
+    }
 }
 
 /// The label of a failure on the timeline, from the injection as JSON.
