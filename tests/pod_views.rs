@@ -1,4 +1,4 @@
-//! The views of Pods under the detailed kubelet: their states, their columns, and the records of their Events.
+//! The views of Pods under the detailed kubelet: their states, their columns, their cards, and the records of their Events.
 
 use crate::files;
 use rollscope_cluster::time::SimTime;
@@ -6,7 +6,7 @@ use rollscope_kubectl::PodColumns;
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::records::RecordKind;
 use rollscope_playground::scenario::parse;
-use rollscope_playground::view::{PodState, PodView, Snapshot, snapshot};
+use rollscope_playground::view::{PodState, PodView, Snapshot, SpanKind, Subject, detail, snapshot};
 use rollscope_words::Language;
 
 const RECORDINGS: &str = "tests/conformance/kubelet";
@@ -112,4 +112,32 @@ fn a_probe_that_fails_for_an_hour_leaves_few_records() {
     let (first, _) = counts.clone().next().expect("the probe fails");
     let counts: Vec<u32> = counts.filter(|(object, _)| *object == first).map(|(_, count)| count).collect();
     assert!(counts.len() <= 12 && counts.last() >= Some(&256), "{counts:?}");
+}
+
+#[test]
+fn the_card_shows_a_container_as_ready_exactly_while_its_status_does() {
+    let mut compared = 0;
+    for path in files::with_extension(RECORDINGS, "yaml") {
+        play(&files::read(&path), |experiment| {
+            let (branch, snapshot) = (experiment.branch(), view(experiment));
+            for pod in pods(&snapshot).filter(|_| branch.now().seconds() % 5 == 0) {
+                let key = format!("default/{}", pod.name);
+                let card = detail(branch, &snapshot, &Subject::Pod(key), Language::En).and_then(|card| card.containers);
+                for row in card.iter().flat_map(|card| &card.rows) {
+                    let place = (path.display(), &pod.name, &row.name, branch.now());
+                    assert!(row.spans.iter().all(|span| span.time.start <= span.time.end && span.time.end <= branch.now()), "{place:?}");
+                    let reaches_now = row.spans.iter().any(|span| span.kind == SpanKind::Ready && span.time.end == branch.now());
+                    let has_just_ended =
+                        || branch.records().iter().any(|record| record.at == branch.now()) || pod.state == PodState::Terminating;
+                    assert!(
+                        reaches_now == (row.state == "Running, ready") || (reaches_now && has_just_ended()),
+                        "{place:?}: {}",
+                        row.state
+                    );
+                    compared += 1;
+                }
+            }
+        });
+    }
+    assert!(compared > 1_000, "only {compared} containers were compared");
 }

@@ -1,8 +1,12 @@
 //! The view model: everything that the page shows about one moment, as strings and numbers.
 
+mod containers;
 mod detail;
 mod node;
+mod node_detail;
 mod objects;
+mod placement;
+mod room;
 
 use crate::deployment_view::{ViewContext, deployment_views, unowned_view};
 use crate::explain::{waits, why};
@@ -21,11 +25,15 @@ pub use crate::format::{clock, duration, thousands};
 pub use crate::pod_state::PodState;
 pub use crate::rollout::version;
 pub use crate::scenario::Subject;
+pub use containers::{ContainerView, ContainersView, Span, SpanKind};
 pub use detail::{Detail, OriginView, Turn, detail};
+pub use node_detail::NodeDetail;
 pub use objects::{ObjectView, object_yaml, objects};
+pub use placement::{PlacementView, RefusedNodes, SCORE_PARTS, ScoredNodes};
 pub use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};
+pub use room::{Amounts, NodeRoom, Owner, RoomView, amount_text};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
@@ -37,6 +45,8 @@ pub struct Snapshot {
     pub loose: Option<DeploymentView>,
     /// Sorted by name.
     pub nodes: Vec<NodeView>,
+    /// `None` if nodes have no capacity.
+    pub room: Option<Rc<RoomView>>,
     /// The images of all Deployments and ReplicaSets, sorted.
     pub images: Vec<String>,
     /// Explains the last action. `None` if the controllers have done nothing yet.
@@ -82,6 +92,7 @@ pub fn snapshot(cluster: &Cluster, steps: &[Rc<Step>], language: Language) -> Sn
     Snapshot {
         clock: clock(cluster.now()),
         nodes: node::nodes(cluster, &deployments),
+        room: room::room(cluster, language).map(Rc::new),
         loose: unowned_view(context),
         images: images(cluster),
         waits: deployments.iter().map(|deployment| waits(cluster, deployment, language)).collect(),

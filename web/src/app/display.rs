@@ -206,7 +206,9 @@ impl App {
         if self.display.details.is_none() {
             self.display.opener = dom::keyboard_focus();
         }
-        if self.display.opener.is_some() || self.display.layout.is_phone {
+        // The buttons of a node's card open its Pods, and are gone afterwards.
+        let replaces_node = matches!(self.display.details, Some(Subject::Node(_))) && dom::keyboard_focus().is_some();
+        if self.display.opener.is_some() || self.display.layout.is_phone || replaces_node {
             self.after_drawing.focus = Some(DETAIL_ID);
         }
         self.display.details = Some(subject);

@@ -1,5 +1,9 @@
 //! The details of an object: its state, why it exists, when its ReplicaSet would delete it, its Events and its YAML.
 
+mod containers;
+mod node;
+mod placement;
+
 use super::cell::{sample, state_words};
 use super::conditions::condition_words;
 use super::icon::icon;
@@ -26,6 +30,9 @@ pub(crate) fn DetailPanel(DetailPanelProps { detail, act }: &DetailPanelProps) -
             { title(detail, act) }
             <div class="detail-body" tabindex="0" role="group" aria-label={t("Details")}>
                 { facts(detail) }
+                { for detail.containers.as_ref().map(|view| containers::containers(view, detail.tag.as_ref().map(|(_, hue)| *hue))) }
+                { for detail.placement.as_ref().map(placement::placement) }
+                { for detail.node.as_ref().map(|view| node::node(view, act)) }
                 { origin(detail, act) }
                 { for detail.turn.as_ref().map(turn) }
                 if !detail.conditions.is_empty() {
@@ -149,7 +156,7 @@ fn conditions(detail: &Detail) -> Html {
 
 fn events(detail: &Detail) -> Html {
     if detail.events.is_empty() {
-        let whose = if matches!(detail.subject, Subject::Pod(_)) {
+        let whose = if matches!(detail.subject, Subject::Pod(_)) && detail.placement.is_none() {
             t("None yet. The scheduler and kubelets record none here.")
         } else {
             t("None yet.")

@@ -22,6 +22,7 @@ mod lessons;
 mod manifest;
 mod markup;
 mod next_line;
+mod node_room;
 mod node_rows;
 mod notice;
 mod panel_names;

@@ -30,14 +30,14 @@ pub(crate) fn NodeRows(props: &NodeRowsProps) -> Html {
         <div class="nodes">
             { for props.nodes.iter().map(|node| row(props, &node.name, notes(node))) }
             if unbound {
-                { row(props, "", Vec::new()) }
+                { row(props, "", Html::default()) }
             }
         </div>
     }
 }
 
-/// Unusual facts about a node. The flag marks bad ones.
-fn notes(node: &NodeView) -> Vec<(bool, String)> {
+/// Draws unusual facts about a node, and marks the bad ones.
+pub(super) fn notes(node: &NodeView) -> Html {
     let mut notes = Vec::new();
     match (node.ready, node.is_down) {
         (false, _) => notes.push((true, t("lost: not ready").to_string())),
@@ -48,16 +48,15 @@ fn notes(node: &NodeView) -> Vec<(bool, String)> {
         notes.push((false, t("cordoned: takes no new Pods").to_string()));
     }
     notes.extend(node.taints.iter().map(|taint| (false, tf("tainted {}", &[taint]))));
-    notes
+    notes.into_iter().map(|(is_bad, words)| html! { <span class={if is_bad { "bad" } else { "note" }}>{ words }</span> }).collect()
 }
 
-fn row(props: &NodeRowsProps, node: &str, notes: Vec<(bool, String)>) -> Html {
+fn row(props: &NodeRowsProps, node: &str, notes: Html) -> Html {
     let groups: Vec<Html> = props.deployment.replica_sets.iter().filter_map(|rs| group(props, rs, node)).collect();
     let name = if node.is_empty() { t("No node yet") } else { node };
-    let note = |(bad, words): (bool, String)| html! { <span class={if bad { "bad" } else { "note" }}>{ words }</span> };
     html! {
         <section class="node-row" key={node.to_string()} aria-label={name.to_string()}>
-            <div class="row-label"><b>{ name }</b>{ for notes.into_iter().map(note) }</div>
+            <div class="row-label"><b>{ name }</b>{ notes }</div>
             <div class="groups">
                 if groups.is_empty() {
                     <span class="note">{ t("0 Pods") }</span>
@@ -68,7 +67,7 @@ fn row(props: &NodeRowsProps, node: &str, notes: Vec<(bool, String)>) -> Html {
     }
 }
 
-fn group(props: &NodeRowsProps, rs: &ReplicaSetView, node: &str) -> Option<Html> {
+pub(super) fn group(props: &NodeRowsProps, rs: &ReplicaSetView, node: &str) -> Option<Html> {
     let pods: Vec<PodView> = rs.pods.iter().filter(|pod| *pod.node == *node).cloned().collect();
     if pods.is_empty() {
         return None;

@@ -46,15 +46,20 @@ pub(crate) fn Ruler(RulerProps { deployment, scale, track, hides_limits }: &Rule
 }
 
 fn draw_bar(bar: &Bar<'_>) -> Html {
-    let (kind, label) = match bar.kind {
-        BarKind::Available => (None, bar.replica_set.tag.as_str()),
-        BarKind::Ready => (Some("half"), ""),
-        BarKind::Hollow => (Some("hollow"), ""),
-        BarKind::Trouble => (Some("trouble"), ""),
-        BarKind::Terminating => (Some("leaving"), ""),
-    };
-    let class = classes!("ruler-bar", format!("hue-{}", bar.replica_set.hue), kind);
+    let label = if bar.kind == BarKind::Available { bar.replica_set.tag.as_str() } else { "" };
+    let class = bar_class(bar.kind, bar.replica_set.hue);
     html! { <span {class} style={format!("--from:{};--n:{}", bar.from, bar.count)}>{ label }</span> }
+}
+
+pub(super) fn bar_class(kind: BarKind, hue: u8) -> Classes {
+    let kind = match kind {
+        BarKind::Available => None,
+        BarKind::Ready => Some("half"),
+        BarKind::Hollow => Some("hollow"),
+        BarKind::Trouble => Some("trouble"),
+        BarKind::Terminating => Some("leaving"),
+    };
+    classes!("ruler-bar", format!("hue-{hue}"), kind)
 }
 
 fn bound(bound: Option<&Bound>, side: &'static str) -> Html {

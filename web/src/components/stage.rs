@@ -6,7 +6,8 @@ use super::fit::{empty_together, enlarged, open_lanes, size_of};
 use super::lane::Lane;
 use super::legend::{Legend, count_states};
 use super::next_line::{NextLine, Visit};
-use super::node_rows::{NodeRows, namespace};
+use super::node_room::NodeRooms;
+use super::node_rows::{NodeRows, NodeRowsProps, namespace};
 use super::ruler::Ruler;
 use super::stage_head::{StageHead, welcome};
 use super::staggered::Staggered;
@@ -189,11 +190,14 @@ fn body(deployment: &DeploymentView, props: &StageProps, room: Room) -> Option<H
                 </div>
             })
         }
-        Grouping::Node => Some(html! {
-            <div {style}>
-                <NodeRows deployment={deployment.clone()} nodes={props.snapshot.nodes.clone()} {size} {room} choices={props.choices.clone()} aimed={props.aimed.clone()} act={props.act.clone()} />
-            </div>
-        }),
+        Grouping::Node => {
+            let (deployment, nodes, choices) = (deployment.clone(), props.snapshot.nodes.clone(), props.choices.clone());
+            let rows = NodeRowsProps { deployment, nodes, size, room, choices, aimed: props.aimed.clone(), act: props.act.clone() };
+            Some(match props.snapshot.room.clone() {
+                Some(room) => html! { <div {style}><NodeRooms {rows} {room} /></div> },
+                None => html! { <div {style}><NodeRows ..rows /></div> },
+            })
+        }
         Grouping::Table => None,
     }
 }

@@ -20,6 +20,7 @@ use crate::apiserver::clients::KubeletClient;
 use crate::cluster::{ClusterConfig, NodeGroup};
 use crate::time::SimTime;
 use detailed::DetailedPods;
+use ecow::EcoString;
 use heartbeats::Heartbeats;
 use images::Images;
 use rollscope_api::labels::Selector;
@@ -88,6 +89,11 @@ impl Kubelets {
     /// Returns whether a volume of a Pod was tried in vain and is not mounted yet.
     pub fn waits_for_volume(&self, pod: Uid) -> bool {
         matches!(&self.pods, Pods::Detailed(pods) if pods.waits_for_volume(pod))
+    }
+
+    /// Returns a ReadWriteOnce claim that a Pod could mount only because another Pod had it on the same node, and that Pod's name.
+    pub fn shared_disk(&self, pod: Uid) -> Option<&(EcoString, EcoString)> {
+        if let Pods::Detailed(pods) = &self.pods { pods.shared_disk(pod) } else { None }
     }
 
     /// Returns how containers of an image behave that start now.

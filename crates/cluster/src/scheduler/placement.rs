@@ -65,10 +65,13 @@ pub struct Scores {
 }
 
 impl Scores {
+    /// Returns the weight and the points of each part, in the order of the fields.
+    pub fn weighted(self) -> [(u32, u8); 6] {
+        [(3, self.taints), (2, self.node_affinity), (1, self.free_room), (1, self.balance), (2, self.spread), (2, self.other_pods)]
+    }
+
     pub fn total(self) -> u32 {
-        let weighted =
-            [(3, self.taints), (2, self.node_affinity), (1, self.free_room), (1, self.balance), (2, self.spread), (2, self.other_pods)];
-        weighted.into_iter().map(|(weight, points)| weight * u32::from(points)).sum()
+        self.weighted().into_iter().map(|(weight, points)| weight * u32::from(points)).sum()
     }
 }
 

@@ -35,6 +35,8 @@ pub enum Subject {
     Deployment(String),
     ReplicaSet(String),
     Pod(String),
+    /// Nodes have no namespace.
+    Node(String),
 }
 
 impl Grouping {
@@ -88,6 +90,7 @@ fn read_subject(value: &Value) -> Result<Subject, ScenarioError> {
         Some(("deployment", key)) => Ok(Subject::Deployment(key.to_string())),
         Some(("replicaset", key)) => Ok(Subject::ReplicaSet(key.to_string())),
         Some(("pod", key)) => Ok(Subject::Pod(key.to_string())),
+        Some(("node", name)) => Ok(Subject::Node(name.to_string())),
         _ => fail(value, key("want an object such as pod/default/web")),
     }
 }
@@ -120,6 +123,7 @@ impl FirstView {
             Some(Subject::Deployment(key)) => push("object", &format!("deployment/{key}")),
             Some(Subject::ReplicaSet(key)) => push("object", &format!("replicaset/{key}")),
             Some(Subject::Pod(key)) => push("object", &format!("pod/{key}")),
+            Some(Subject::Node(name)) => push("object", &format!("node/{name}")),
         }
         format!("{{{}}}", members.join(","))
     }

@@ -1,5 +1,10 @@
-//! Everything about one Deployment, ReplicaSet or Pod that the user has opened.
+//! Everything about one Deployment, ReplicaSet, Pod or node that the user has opened.
 
+use super::containers::{ContainersView, containers};
+use super::node::taint_text;
+use super::node_detail::{NodeDetail, node_detail};
+use super::placement::{PlacementView, placement};
+use super::room::{amounts_text, requests};
 use super::{ConditionView, EventView, PodView, Snapshot, WhyDecision, clock, events};
 use crate::branch::Branch;
 use crate::command::Command;
@@ -12,6 +17,7 @@ use crate::rollout::revision;
 use crate::scenario::Subject;
 use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::meta::ObjectMeta;
+use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
@@ -44,6 +50,9 @@ pub struct Detail {
     pub sized: Option<OriginView>,
     /// A Pod's place in the order of deletion.
     pub turn: Option<Turn>,
+    pub containers: Option<ContainersView>,
+    pub placement: Option<PlacementView>,
+    pub node: Option<NodeDetail>,
     /// As `kubectl get -o yaml` prints it.
     pub yaml: String,
 }
@@ -79,6 +88,7 @@ pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language:
         Subject::Deployment(key) => (Resource::Deployments, "Deployment", key),
         Subject::ReplicaSet(key) => (Resource::ReplicaSets, "ReplicaSet", key),
         Subject::Pod(key) => (Resource::Pods, "Pod", key),
+        Subject::Node(name) => (Resource::Nodes, "Node", name),
     };
     let object = branch.cluster().store().get(resource, key)?;
     let metadata = object.metadata();
@@ -87,7 +97,7 @@ pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language:
     let sized = origins.last().map(|moment| origin_view(branch, snapshot, moment, language));
     let events = events(branch.cluster(), EVENTS_SHOWN, |event| {
         let object = &event.involved_object;
-        event.metadata.namespace == metadata.namespace && object.kind == kind && object.name == metadata.name
+        object.namespace == metadata.namespace && object.kind == kind && object.name == metadata.name
     });
     let mut detail = Detail {
         subject: subject.clone(),
@@ -101,12 +111,16 @@ pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language:
         origin,
         sized,
         turn: None,
+        containers: None,
+        placement: None,
+        node: None,
         yaml: object.to_value().to_yaml(),
     };
     match object {
         Object::Deployment(d) => add_deployment(&mut detail, d),
         Object::ReplicaSet(rs) => add_replica_set(&mut detail, snapshot, rs, language),
         Object::Pod(pod) => add_pod(&mut detail, branch, snapshot, pod, language),
+        Object::Node(node) => add_node(&mut detail, branch, node, language),
         _ => {}
     }
     Some(detail)
@@ -198,7 +212,21 @@ fn add_pod(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, pod: &Pod,
         (key("Owner"), owner(&pod.metadata)),
         (key("Image"), branch.cluster().main_container().image_of_pod(pod).to_string()),
     ]);
+    if snapshot.room.is_some() {
+        detail.facts.push((key("Requests"), amounts_text(requests(pod), language)));
+    }
     detail.turn = turn(branch, pod, language);
+    detail.containers = containers(branch.cluster(), pod, language);
+    detail.placement = placement(branch.cluster(), pod, language);
+}
+
+fn add_node(detail: &mut Detail, branch: &Branch, node: &Node, language: Language) {
+    let ready = node.condition("Ready");
+    detail.conditions = ready.iter().map(|c| ConditionView::new(&c.kind, &c.status, &c.reason, &c.message)).collect();
+    let labels: Vec<String> = node.metadata.labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    let taints: Vec<String> = node.taints.iter().map(taint_text).collect();
+    detail.facts.extend([(key("Labels"), language.list(&labels)), (key("Taints"), language.list(&taints))]);
+    detail.node = Some(node_detail(branch.cluster(), node, language));
 }
 
 /// Returns `None` if the Pod has no ReplicaSet, has ended or is being deleted.

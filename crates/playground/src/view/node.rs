@@ -29,7 +29,7 @@ pub(super) fn nodes(cluster: &Cluster, deployments: &[DeploymentView]) -> Vec<No
     cluster.store().nodes().map(|node| view(node)).collect()
 }
 
-fn taint_text(taint: &Taint) -> String {
+pub(super) fn taint_text(taint: &Taint) -> String {
     let value = if taint.value.is_empty() { String::new() } else { format!("={}", taint.value) };
     format!("{}{value}:{}", taint.key, taint.effect)
 }

@@ -21,7 +21,7 @@ pub struct Container {
     pub spec: Rc<ContainerSpec>,
     /// The latest runs, oldest first.
     pub runs: Vec<Run>,
-    /// The latest pulls and failed probes, oldest first.
+    /// The latest pulls, failed probes and times of readiness, oldest first.
     pub marks: Vec<Mark>,
     /// The number of earlier Pods with its image.
     pub(super) place: u64,
@@ -58,6 +58,8 @@ pub enum MarkKind {
     Pull,
     FailedPull,
     FailedProbe(ProbeKind),
+    /// The status shows it as running and ready. While that lasts, the time ends at `SimTime::NEVER`.
+    Ready,
 }
 
 impl Container {
@@ -90,6 +92,16 @@ impl Container {
         push_bounded(&mut self.marks, Mark { kind, time }, KEPT_MARKS);
     }
 
+    /// Begins or ends a mark, if the status says so.
+    pub(super) fn mark_readiness(&mut self, now: SimTime) {
+        let is_ready = self.status.ready && self.spec.role != Role::Init;
+        match self.marks.iter_mut().rfind(|mark| mark.kind == MarkKind::Ready && mark.time.end == SimTime::NEVER) {
+            Some(mark) if !is_ready => mark.time.end = now,
+            None if is_ready => self.add_mark(MarkKind::Ready, now..SimTime::NEVER),
+            _ => {}
+        }
+    }
+
     /// Returns whether the container has started or exited since the last relist.
     pub(super) fn relist(&mut self) -> bool {
         let seen = self.runs.last().map(|run| Seen { number: run.number, has_exited: run.has_exited });
@@ -107,7 +119,7 @@ impl Container {
     }
 
     /// Returns whether the last relist saw an exit after which the container is not started again.
-    pub(super) fn is_over(&self) -> bool {
+    pub fn is_over(&self) -> bool {
         let Some((_, exit)) = self.last_seen_exit().filter(|_| !self.is_seen_running()) else { return false };
         let ends_on_success = self.spec.role == Role::Init || self.spec.restart_policy == "OnFailure";
         self.spec.restart_policy == "Never" || (ends_on_success && exit == Exit::Completed)

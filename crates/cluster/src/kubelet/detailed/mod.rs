@@ -111,6 +111,10 @@ impl DetailedPods {
         self.pods.get(&pod).map_or(&[], |state| &state.worker.containers)
     }
 
+    pub(super) fn shared_disk(&self, pod: Uid) -> Option<&(EcoString, EcoString)> {
+        self.attachments.shared.get(&pod)
+    }
+
     pub(super) fn waits_for_volume(&self, pod: Uid) -> bool {
         self.pods.get(&pod).and_then(|state| state.worker.mounts.as_ref()).is_some_and(Mounts::were_tried)
     }

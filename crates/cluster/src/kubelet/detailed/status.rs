@@ -13,6 +13,7 @@ impl Worker {
     /// Writes the status if it may have changed, and removes the Pod once it is done.
     pub(super) fn report(&mut self, context: &mut Context<'_, '_>) {
         if std::mem::take(&mut self.is_dirty) {
+            self.containers.iter_mut().for_each(|container| container.mark_readiness(context.now));
             context.client.update_pod_status(context.pod, |pod| {
                 pod.status.ip = pod.status.ip.or(self.shown.has_sandbox.then_some(context.ip));
                 self.describe(pod, context.now.api());

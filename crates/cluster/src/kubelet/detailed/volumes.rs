@@ -39,6 +39,8 @@ pub(super) struct Attachments {
     disks: BTreeMap<Key, Disk>,
     /// Pods whose disk has just been released.
     pub(super) woken: BTreeSet<Uid>,
+    /// Pods that found their disk on their node already, with the claim and a Pod that was using it.
+    pub(super) shared: BTreeMap<Uid, (EcoString, EcoString)>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -104,6 +106,7 @@ impl Attachments {
     pub(super) fn release(&mut self, pod: &Pod, is_node_down: bool, now: SimTime) {
         let uid = pod.metadata.uid;
         self.woken.remove(&uid);
+        self.shared.remove(&uid);
         for disk in self.disks.values_mut() {
             disk.waiting.remove(&uid);
             if disk.users.remove(&uid).is_some() && disk.users.is_empty() {
@@ -135,6 +138,9 @@ fn attach(claim: &str, volume: &str, context: &mut Context<'_, '_>) -> Option<Ob
     let disk = context.attachments.disks.entry(key(&pod.metadata.namespace, claim)).or_default();
     let is_free = disk.users.is_empty() && disk.held_until <= context.now;
     if is_free || disk.node == pod.node_name {
+        if let Some((_, other)) = disk.users.first_key_value().filter(|_| !disk.users.contains_key(&uid)) {
+            context.attachments.shared.insert(uid, (claim.into(), other.clone()));
+        }
         disk.node = pod.node_name.clone();
         disk.users.insert(uid, pod.metadata.name.clone());
         disk.waiting.remove(&uid);
