@@ -23,6 +23,7 @@ mod pasted_manifests;
 mod pictures;
 mod pod_views;
 mod random;
+mod real_clusters;
 mod scenarios;
 mod simulation;
 mod tidy;

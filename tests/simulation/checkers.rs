@@ -1,5 +1,6 @@
 //! Invariants that hold after every step, and the state in which every experiment must end.
 
+use super::placement::{no_node_is_above_its_capacity, no_volume_is_on_two_nodes};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::{ObjectMeta, Uid};
 use rollscope_api::pod::Pod;
@@ -56,6 +57,10 @@ impl Checkers {
         }
         every_object_has_at_most_one_controller(cluster);
         caches_match_a_recount(cluster);
+        if cluster.kubelets().is_detailed() {
+            no_node_is_above_its_capacity(cluster);
+            no_volume_is_on_two_nodes(cluster);
+        }
         self.revisions_and_generations_only_grow(cluster);
         self.rolling_updates_keep_their_bounds(cluster, step);
         self.after_command(cluster);
@@ -151,7 +156,7 @@ fn caches_match_a_recount(cluster: &Cluster) {
             let active = count(Pod::is_active);
             assert_eq!(group.active, active, "active Pods of {key:?}");
             assert_eq!(group.ready_since.values().sum::<i32>(), count(|pod| pod.is_active() && pod.is_ready()), "ready Pods of {key:?}");
-            let terminating = count(|pod| !pod.is_active() && pod.metadata.deletion_timestamp.is_some());
+            let terminating = count(|pod| !pod.has_ended() && pod.metadata.deletion_timestamp.is_some());
             assert_eq!(group.terminating, terminating, "terminating Pods of {key:?}");
         }
     }

@@ -1,5 +1,6 @@
 //! Random failures, and the commands that end all of them.
 
+use super::placement::IMAGE_FAILURES;
 use super::script::{NAMES, Script};
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
@@ -21,6 +22,7 @@ impl Script {
             0 | 1 => {
                 let behaviour =
                     self.pick(&["{pull: fails}", "{ready: never}", "{crash: 3s}", "{start: 1s, ready: 20s}", "{terminate: 25s}", "{}"]);
+                let behaviour = if self.is_detailed && self.random.below(2) == 0 { self.pick(&IMAGE_FAILURES) } else { behaviour };
                 parse(&format!("{{image: \"{name}:{image}\", becomes: {behaviour}}}"))
             }
             2..=4 => {

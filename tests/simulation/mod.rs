@@ -7,20 +7,20 @@
 
 mod checkers;
 mod failures;
+mod placement;
 mod script;
 mod tally;
 
 use crate::random::number;
 use checkers::Checkers;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::random::Random;
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::{Command, Input};
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::link::{decode, encode};
 use rollscope_playground::scenario::{FirstView, Scenario, parse_injection};
 use rollscope_playground::simulation::Simulation;
-use script::Script;
+use script::{DETAILED, Script};
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -50,7 +50,7 @@ fn run_until(simulation: &mut Simulation, until: SimTime, checkers: &mut Checker
 
 /// Runs the experiment of a seed and returns its final state. Adds the commands to `inputs` before they run.
 fn run(seed: u64, tally: &mut Tally, inputs: &mut Vec<Input>) -> Simulation {
-    let mut script = Script::new(Random::new(seed));
+    let mut script = Script::new(seed);
     let mut simulation = Simulation::new(&script.config());
     let mut checkers = Checkers::default();
     let mut run_command = |simulation: &mut Simulation, checkers: &mut Checkers, command: Command| {
@@ -84,7 +84,7 @@ pub(crate) fn fingerprint(seed: u64) -> u64 {
 
 /// Returns the experiment of a seed as far as these inputs.
 fn scenario(seed: u64, mut steps: Vec<Input>) -> Scenario {
-    let config = Script::new(Random::new(seed)).config();
+    let config = Script::new(seed).config();
     let last = steps.last().map_or(SimTime::START, |input| input.at);
     if config.nodes_fail {
         // Nodes can fail only in scenarios that say so.
@@ -119,7 +119,7 @@ fn work(next_seed: &AtomicU64, end: u64) -> (Tally, Vec<String>) {
 
 #[test]
 fn the_link_of_an_experiment_replays_it() {
-    for seed in 1..=8 {
+    for seed in (1..=8).chain(DETAILED..DETAILED + 4) {
         let mut inputs = Vec::new();
         let simulation = run(seed, &mut Tally::default(), &mut inputs);
         let link = decode(&encode(&scenario(seed, inputs))).expect("the link is intact").into_scenario();
@@ -133,8 +133,16 @@ fn the_link_of_an_experiment_replays_it() {
 
 #[test]
 fn experiments_keep_all_invariants_and_recover_from_failures() {
+    run_many(number("FIRST_SEED").unwrap_or(1) % DETAILED);
+}
+
+#[test]
+fn experiments_with_probes_volumes_and_capacity_do_so_too() {
+    run_many(DETAILED + number("FIRST_SEED").unwrap_or(1) % DETAILED);
+}
+
+fn run_many(first_seed: u64) {
     let count = number("EXPERIMENTS").unwrap_or(EXPERIMENTS);
-    let first_seed = number("FIRST_SEED").unwrap_or(1);
     let next_seed = AtomicU64::new(first_seed);
     let end = first_seed.saturating_add(count);
     let threads = number("THREADS").unwrap_or(2);

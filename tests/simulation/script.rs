@@ -7,6 +7,9 @@ use std::time::Duration;
 
 pub(super) const NAMES: [&str; 2] = ["web", "api"];
 
+/// Experiments with seeds from this one on have the detailed kubelet, and nodes with capacity.
+pub(super) const DETAILED: u64 = 1_000_000_000_000;
+
 /// A seed also decides how often something fails, so that some experiments are calm and others are wild.
 const FAILURE_PERCENTAGES: [u64; 5] = [0, 10, 30, 60, 90];
 
@@ -16,6 +19,7 @@ pub(crate) struct Script {
     has_begun: bool,
     failure_percentage: u64,
     pub(super) nodes_fail: bool,
+    pub(super) is_detailed: bool,
 }
 
 fn kubectl(line: String) -> Command {
@@ -23,18 +27,20 @@ fn kubectl(line: String) -> Command {
 }
 
 impl Script {
-    pub(crate) fn new(mut random: Random) -> Script {
+    pub(crate) fn new(seed: u64) -> Script {
+        let mut random = Random::new(seed);
         let commands_left = 3 + random.below(12);
         let failure_percentage = FAILURE_PERCENTAGES[random.below(5) as usize];
         let nodes_fail = random.below(4) == 0;
-        Script { random, commands_left, has_begun: false, failure_percentage, nodes_fail }
+        Script { random, commands_left, has_begun: false, failure_percentage, nodes_fail, is_detailed: seed >= DETAILED }
     }
 
     pub(crate) fn config(&mut self) -> ClusterConfig {
         let nodes = 1 + self.random.below(4) as u32;
         // A scenario file cannot hold larger seeds.
         let seed = self.random.next_u64() >> 1;
-        ClusterConfig { nodes, nodes_fail: self.nodes_fail, seed, ..ClusterConfig::default() }
+        let simple = ClusterConfig { nodes, nodes_fail: self.nodes_fail, seed, ..ClusterConfig::default() };
+        if self.is_detailed { self.detailed_config(&simple) } else { simple }
     }
 
     pub(super) fn pick<'a, T: ?Sized>(&mut self, from: &[&'a T]) -> &'a T {
@@ -82,11 +88,12 @@ impl Script {
         let (image, limit) = (self.random.below(4), self.random.below(4));
         // Rarely short, because a stuck rollout is synced every 5 ms after its deadline, which makes the experiment slow.
         let deadline = self.pick(&["600", "600", "600", "600", "600", "600", "600", "20"]);
+        let details = if self.is_detailed { self.details(name) } else { String::new() };
         format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}, labels: {{app: {name}}}}}\nspec:\n  replicas: {replicas}\n  \
              minReadySeconds: {ready}\n  progressDeadlineSeconds: {deadline}\n  revisionHistoryLimit: {limit}\n  strategy: {strategy}\n  \
              selector: {{matchLabels: {{app: {name}}}}}\n  template:\n    metadata: {{labels: {{app: {name}}}}}\n    spec:\n      \
-             containers:\n      - name: c\n        image: {name}:{image}\n"
+             containers:\n      - name: c\n        image: {name}:{image}\n{details}"
         )
     }
 

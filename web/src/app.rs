@@ -1,6 +1,7 @@
 //! The page's one stateful component. Whatever the user does arrives in `update` as an `Action`. Each group of actions has a file in `app/`,
 //! with its state and its effects; `app/keyboard.rs` lists the keys that work anywhere.
 
+mod assumptions;
 mod display;
 mod draw;
 mod experiments;
@@ -25,6 +26,7 @@ use crate::words::set_language;
 use std::rc::Rc;
 use yew::prelude::*;
 
+pub(crate) use assumptions::AssumptionsAction;
 pub(crate) use display::panels::{OpenPanels, Panel};
 pub(crate) use display::settings::{Settings, Theme};
 pub(crate) use display::{DisplayAction, StageChoices};
@@ -53,6 +55,7 @@ pub(crate) enum Action {
     Manifest(ManifestAction),
     Terminal(TerminalAction),
     Failures(FailuresAction),
+    Assumptions(AssumptionsAction),
     Records(RecordsAction),
     Display(DisplayAction),
     Share(ShareAction),
@@ -233,6 +236,7 @@ impl App {
             Action::Manifest(action) => self.act_on_manifest(action),
             Action::Terminal(action) => self.act_on_terminal(ctx, action),
             Action::Failures(action) => self.act_on_failures(action),
+            Action::Assumptions(action) => self.act_on_assumptions(action),
             Action::Records(action) => self.act_on_records(action),
             Action::Display(action) => self.act_on_display(ctx, action),
             Action::Share(action) => self.act_on_share(ctx, action),

@@ -7,6 +7,7 @@ mod trials;
 use crate::browser::editor::Note;
 use crate::words::{language, place, t, tf};
 use page::PageMemory;
+use page::basis::Fixes;
 use rollscope_kubectl::{Process, arguments};
 use rollscope_playground::branch::{Branch, Moved};
 use rollscope_playground::command::Command;
@@ -24,13 +25,14 @@ const FIRST_EXPERIMENT: &str = include_str!("first.json");
 pub(crate) struct Engine {
     experiment: Experiment,
     trials: Trials,
+    fixes: Fixes,
     changes: usize,
     memory: PageMemory,
 }
 
 impl Engine {
     pub(crate) fn new(experiment: Experiment) -> Engine {
-        Engine { experiment, trials: Trials::default(), changes: 0, memory: PageMemory::default() }
+        Engine { experiment, trials: Trials::default(), fixes: Fixes::default(), changes: 0, memory: PageMemory::default() }
     }
 
     pub(crate) fn first_experiment() -> Experiment {
@@ -116,6 +118,7 @@ impl Engine {
         let before = shown(branch);
         branch.advance(branch.now() + duration, go_on);
         self.changes += usize::from(shown(branch) != before);
+        self.fixes.search.run(go_on);
     }
 
     /// Lets virtual time pass while `go_on` returns true, and stops at the last change.
@@ -135,7 +138,7 @@ impl Engine {
 
     /// Computes the future and the pending trials while `go_on` returns true. Returns whether all of it is known.
     pub(crate) fn compute_ahead(&mut self, go_on: &mut dyn FnMut() -> bool) -> bool {
-        self.experiment.branch_mut().look_ahead(go_on) && self.trials.run(&self.experiment, go_on)
+        self.experiment.branch_mut().look_ahead(go_on) && self.fixes.search.run(go_on) && self.trials.run(&self.experiment, go_on)
     }
 
     /// The manifest that was applied last, with what kubectl has changed in it since.

@@ -1,6 +1,7 @@
 //! The rollout that is measured: creates a Deployment, waits until all Pods are available, and updates its image.
 
-use rollscope_cluster::cluster::{Cluster, ClusterConfig};
+use rollscope_api::quantity::Quantity;
+use rollscope_cluster::cluster::{Cluster, ClusterConfig, KubeletModel, NodeGroup};
 use rollscope_cluster::controllers::deployment::progress;
 use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_cluster::time::SimTime;
@@ -41,14 +42,33 @@ impl Readiness {
 }
 
 const IMAGES: [&str; 2] = ["nginx:1.14.2", "nginx:1.16.1"];
+/// Continues the container of the manifest.
+const DETAILS: &str = "        resources: {requests: {cpu: 100m, memory: 128Mi}}
+        startupProbe: {httpGet: {port: 80}, periodSeconds: 2, failureThreshold: 30}
+        readinessProbe: {httpGet: {port: 80}}
+        livenessProbe: {httpGet: {port: 80}}
+";
 /// The interval at which the oracle checks whether a rollout is complete.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Creates Pods and updates all of them. Returns the number of writes to the API server.
 pub fn roll_out(pods: u32, readiness: Readiness) -> u64 {
-    let mut simulation = Simulation::new(&config(pods, readiness));
+    roll_out_in(&config(pods, readiness), pods, "")
+}
+
+/// Like `roll_out`, with the detailed kubelet, three probes, and nodes with capacity.
+pub fn roll_out_in_detail(pods: u32, nodes: u32, readiness: Readiness) -> u64 {
+    let amount = |text: &str| Quantity::parse(text).expect("it is a quantity");
+    let capacity = [("cpu", "64"), ("memory", "256Gi"), ("pods", "250")].map(|(name, text)| (name.to_string(), amount(text)));
+    let group = NodeGroup { count: nodes, capacity: capacity.into(), labels: Default::default(), taints: Vec::new() };
+    let config = ClusterConfig { kubelet: KubeletModel::Detailed, ..config(pods, readiness) }.with_node_groups(vec![group]);
+    roll_out_in(&config, pods, DETAILS)
+}
+
+fn roll_out_in(config: &ClusterConfig, pods: u32, details: &str) -> u64 {
+    let mut simulation = Simulation::new(config);
     for image in IMAGES {
-        simulation.run(&Command::Apply(manifest(pods, image).into()));
+        simulation.run(&Command::Apply((manifest(pods, image) + details).into()));
         while !is_complete(&simulation.cluster) {
             assert!(simulation.next_due().is_some(), "the rollout is stuck");
             let until = simulation.cluster.now() + POLL_INTERVAL;

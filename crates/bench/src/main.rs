@@ -3,36 +3,44 @@
 #![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "a command-line tool")]
 
 use cpu_time::ProcessTime;
-use rollscope_bench::{History, Readiness, roll_out};
+use rollscope_bench::{History, Readiness, roll_out, roll_out_in_detail};
 use serde_json::{Value, json};
 
 /// Small rollouts are repeated until they have created this many Pods, and the fastest one counts.
 const PODS_IN_ALL: u32 = 20_000;
 /// Smaller rollouts are timed in batches, as in `engine.mjs`: the browser's clock has a resolution of 0.1 ms.
 const PODS_PER_BATCH: u32 = 100;
+/// The numbers of Pods that are also rolled out with the detailed kubelet and the scheduler, each with its number of nodes.
+const NODES_IN_DETAIL: [(u32, u32); 2] = [(1_000, 20), (10_000, 100)];
 
 fn main() {
     println!("{}", measure_history());
     for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()).filter(|&pods| pods > 0) {
         for readiness in Readiness::ALL {
-            println!("{}", measure_rollout(pods, readiness));
+            println!("{}", measure_rollout(pods, readiness.name(), || roll_out(pods, readiness)));
+        }
+        for (_, nodes) in NODES_IN_DETAIL.into_iter().filter(|&(size, _)| size == pods) {
+            for readiness in [Readiness::Together, Readiness::OneByOne] {
+                let name = format!("{}, detailed", readiness.name());
+                println!("{}", measure_rollout(pods, &name, || roll_out_in_detail(pods, nodes, readiness)));
+            }
         }
     }
 }
 
-fn measure_rollout(pods: u32, readiness: Readiness) -> Value {
+fn measure_rollout(pods: u32, name: &str, roll_out: impl Fn() -> u64) -> Value {
     let mut writes = 0;
-    let memory = allocation_counter::measure(|| writes = roll_out(pods, readiness));
+    let memory = allocation_counter::measure(|| writes = roll_out());
     let batch = PODS_PER_BATCH.div_ceil(pods);
     let run_batch = || {
         for _ in 0..batch {
-            roll_out(pods, readiness);
+            roll_out();
         }
     };
     let milliseconds = (0..PODS_IN_ALL.div_ceil(pods * batch)).map(|_| milliseconds(run_batch) / f64::from(batch));
     json!({
         "pods": pods,
-        "ready": readiness.name(),
+        "ready": name,
         "writes": writes,
         "milliseconds": milliseconds.fold(f64::INFINITY, f64::min),
         "allocations": memory.count_total,

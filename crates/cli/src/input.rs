@@ -1,7 +1,9 @@
 //! Input and output of the commands.
 
 use rollscope_cluster::time::SimTime;
+use rollscope_playground::experiment::Experiment;
 use rollscope_playground::link::{Link, decode};
+use rollscope_playground::manifest::Manifest;
 use rollscope_playground::scenario::{Scenario, parse, parse_duration};
 use std::io::{Read, Write};
 use std::path::Path;
@@ -14,17 +16,42 @@ pub(crate) fn read(file: &Path) -> Result<String, String> {
         false => std::fs::File::open(file).and_then(|mut file| file.read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("{}: {error}", file.display()))?;
-    String::from_utf8(bytes).map_err(|error| format!("{}: {error}", file.display()))
+    // Windows PowerShell writes UTF-16 when output is sent to a file.
+    let utf16 = |unit: fn([u8; 2]) -> u16| String::from_utf16(&bytes[2..].as_chunks().0.iter().map(|&pair| unit(pair)).collect::<Vec<_>>());
+    let text = match bytes[..] {
+        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes).map_err(|error| error.to_string()),
+        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes).map_err(|error| error.to_string()),
+        _ => String::from_utf8(bytes).map_err(|error| error.to_string()),
+    };
+    text.map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// Reads a scenario from a file, from standard input or from a link. A file has the name of its scenario.
 pub(crate) fn read_scenario(source: &str) -> Result<Scenario, String> {
+    read_experiment(source).map(|(scenario, _)| scenario)
+}
+
+/// Like `read_scenario`. A plain manifest becomes a scenario that rolls out its Deployments, and comes with the experiment at its end.
+pub(crate) fn read_experiment(source: &str) -> Result<(Scenario, Option<Experiment>), String> {
     let file = Path::new(source);
     if let Some(fragment) = fragment(source).filter(|_| !file.exists()) {
-        return decode(fragment).map(Link::into_scenario).map_err(|error| error.to_string());
+        return decode(fragment).map(|link| (Link::into_scenario(link), None)).map_err(|error| error.to_string());
     }
-    let stem = if source == "-" { None } else { file.file_stem().and_then(|stem| stem.to_str()) };
-    parse(&read(file)?, stem).map_err(|error| format!("{source}:{error}"))
+    let (text, stem) = (read(file)?, if source == "-" { None } else { file.file_stem().and_then(|stem| stem.to_str()) });
+    let error = match parse(&text, stem) {
+        Ok(scenario) => return Ok((scenario, None)),
+        Err(error) => format!("{source}:{error}"),
+    };
+    let manifest = Manifest::from(text);
+    if manifest.objects().iter().all(|object| object.kind.is_empty()) {
+        return Err(error);
+    }
+    let experiment = Experiment::rolling_out(&manifest).map_err(|errors| {
+        let lines: Vec<String> = errors.iter().map(|(line, error)| format!("{source}:{line}: {error}")).collect();
+        lines.join("\n")
+    })?;
+    let scenario = parse(&experiment.branch().to_scenario("manifest", "Each Deployment comes up, and then gets a new version."), None);
+    Ok((scenario.map_err(|error| format!("{source}: {}", error.message))?, Some(experiment)))
 }
 
 /// Returns the part of a link after the `#`, and `None` for the name of a file.

@@ -9,6 +9,7 @@ mod parity;
 mod run;
 mod svg;
 mod test;
+mod verdict;
 
 use clap::{Parser, Subcommand};
 use std::path::PathBuf;
@@ -24,9 +25,9 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run a scenario and print what happens.
+    /// Run a scenario, or roll out the Deployments of a manifest, and print what happens.
     Run {
-        /// The scenario file, or a link; `-` is standard input.
+        /// The scenario file, a manifest, or a link; `-` is standard input.
         scenario: String,
         /// Print only the trace, as JSON Lines.
         #[arg(long)]

@@ -1,10 +1,15 @@
-//! `rollscope run`: runs a scenario and prints an account for users or a trace for programs.
+//! `rollscope run`: runs a scenario or a manifest and prints an account for users or a trace for programs.
 
-use crate::input::read_scenario;
+use crate::input::read_experiment;
+use crate::verdict::verdicts;
 use anstyle::{AnsiColor, Style};
 use indicatif::{ProgressBar, ProgressStyle};
+use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
-use rollscope_playground::scenario::{AccountLine, Scenario, account, trace};
+use rollscope_playground::assumptions::left_out;
+use rollscope_playground::scenario::{AccountLine, Scenario, account, trace_and_cluster};
+use rollscope_words::Language;
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -12,18 +17,36 @@ use std::time::{Duration, Instant};
 /// Runs that take longer show a progress bar.
 const PROGRESS_BAR_DELAY: Duration = Duration::from_secs(1);
 
+/// A manifest with a rollout that does not complete gives exit code 1.
 pub(crate) fn run(source: &str, as_trace: bool) -> Result<ExitCode, String> {
-    let scenario = read_scenario(source)?;
+    let (scenario, rolled_out) = read_experiment(source)?;
+    let (verdicts, are_complete) = rolled_out.map_or((String::new(), true), |experiment| verdicts(experiment.branch()));
     let mut out = anstream::stdout().lock();
-    let written = if as_trace { out.write_all(trace(&scenario).as_bytes()) } else { print_account(&scenario, &mut out) };
+    let written = if as_trace {
+        let (trace, cluster) = trace_and_cluster(&scenario);
+        out.write_all(trace.as_bytes()).map(|()| cluster)
+    } else {
+        print_account(&scenario, &mut out).and_then(|cluster| out.write_all(verdicts.as_bytes()).map(|()| cluster))
+    };
     match written {
+        Ok(cluster) => warn_of_left_out(&scenario, &cluster),
         // Ignore a closed pipe, so that `rollscope run … | head` succeeds.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(format!("cannot write: {error}")),
-        _ => Ok(ExitCode::SUCCESS),
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => {}
+        Err(error) => return Err(format!("cannot write: {error}")),
+    }
+    Ok(if are_complete { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn warn_of_left_out(scenario: &Scenario, cluster: &Cluster) {
+    for metadata in cluster.store().list(Resource::Deployments).map(Object::metadata) {
+        if let Some(sentence) = left_out(cluster, &scenario.steps, &metadata.key(), Language::En) {
+            eprintln!("deployment/{}: {sentence}", metadata.name);
+        }
     }
 }
 
-fn print_account(scenario: &Scenario, out: &mut impl Write) -> std::io::Result<()> {
+/// Returns the cluster at the end.
+fn print_account(scenario: &Scenario, out: &mut impl Write) -> std::io::Result<Cluster> {
     let started = Instant::now();
     let mut bar: Option<ProgressBar> = None;
     let mut account = account(scenario);
@@ -47,7 +70,7 @@ fn print_account(scenario: &Scenario, out: &mut impl Write) -> std::io::Result<(
     if let Some(bar) = bar {
         bar.finish_and_clear();
     }
-    out.flush()
+    out.flush().map(|()| account.cluster().clone())
 }
 
 fn print_line(out: &mut impl Write, at: SimTime, line: &AccountLine) -> std::io::Result<()> {

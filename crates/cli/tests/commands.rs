@@ -243,3 +243,23 @@ fn the_manual_has_every_command_and_flag() {
         assert_eq!(flags(section), flags(&folder.run(&format!("{command} --help"), 0).out), "{command}");
     }
 }
+
+#[test]
+fn run_rolls_out_a_plain_manifest_and_says_what_that_rests_on() {
+    let folder = Folder::new("manifest");
+    let printed = folder.run("run web.yaml", 0);
+    assert!(printed.out.contains("A new version is rolled out in") && printed.out.contains("Assumed: 3 nodes"), "{}", printed.out);
+    assert_eq!(printed.err, "");
+    let utf16: Vec<u8> = format!("\u{feff}{MANIFEST}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    fs::write(folder.0.join("powershell.yaml"), utf16).expect("the target folder is writable");
+    assert_eq!(folder.run("run powershell.yaml", 0).out, printed.out);
+
+    let stuck = folder.pipe(&MANIFEST.replace("containerPort: 80", "{containerPort: 80, hostPort: 80}"), "run -", 1).out;
+    assert!(stuck.contains("is stuck: its host port is taken on every node.") && stuck.contains("in a copy: Use Recreate"), "{stuck}");
+    let gated = MANIFEST.replace("      containers:", "      readinessGates: [{conditionType: example.com/ready}]\n      containers:");
+    for line in ["run -", "run --trace -"] {
+        assert!(folder.pipe(&gated, line, 0).err.ends_with("Not simulated, and may change the outcome: readiness gates.\n"));
+    }
+    assert!(folder.pipe("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n", "run -", 2).err.contains("there is no Deployment"));
+    assert!(folder.pipe(&MANIFEST.replace("replicas: 3", "replicas: -3"), "run -", 2).err.contains("spec.replicas"));
+}

@@ -4,6 +4,7 @@ use crate::apiserver::store::{Key, Store, key};
 use crate::object::Resource;
 use ecow::EcoString;
 use rollscope_api::value::Value;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An object that must exist. Optional ones are not listed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +24,15 @@ impl Reference {
     /// Returns the key of the object that a Pod in this namespace means.
     pub fn key(&self, namespace: &str) -> Key {
         key(if self.resource.info().namespaced { namespace } else { "" }, &self.name)
+    }
+
+    /// Returns one reference for each object, with all of its keys.
+    pub fn merged(references: impl IntoIterator<Item = Reference>) -> Vec<Reference> {
+        let mut objects: BTreeMap<(Resource, EcoString), BTreeSet<EcoString>> = BTreeMap::new();
+        for Reference { resource, name, keys } in references {
+            objects.entry((resource, name)).or_default().extend(keys);
+        }
+        objects.into_iter().map(|((resource, name), keys)| Reference { resource, name, keys: keys.into_iter().collect() }).collect()
     }
 
     /// Returns the first key that a ConfigMap or Secret lacks.

@@ -36,9 +36,10 @@ impl Scene {
         root(width, height).with_all(strip(&self.chart, &self.axis, self.language, self.now, (width, height)))
     }
 
-    /// Says what has happened last, in one or two sentences.
+    /// Says what has happened last, in one or two sentences, and what is not simulated.
     pub fn caption(&self) -> String {
-        let text: String = self.sentence().into_iter().map(|run| run.text).collect();
+        let left_out = self.left_out.iter().flat_map(|text| [self.language.word(" ").to_string(), text.clone()]);
+        let text: String = self.sentence().into_iter().map(|run| run.text).chain(left_out).collect();
         // A sum stays in one line.
         text.replace(" − ", "\u{a0}−\u{a0}").replace(" + ", "\u{a0}+\u{a0}")
     }

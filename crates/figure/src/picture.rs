@@ -38,6 +38,7 @@ impl Scene {
         let plan = Plan::new(&moments, width, self.language, false);
         let mut blocks = blocks(&plan, self, self.deployment.as_ref(), self.now);
         blocks.extend(sentence(&plan, &self.sentence()));
+        blocks.extend(footnote(&plan, self.left_out.as_deref()));
         let document = Document {
             style: style(theme),
             definitions: definitions(&plan, &moments, &self.chart),
@@ -67,6 +68,7 @@ impl Film {
         let mut merged: Vec<Block> = frames[still].iter().enumerate().map(&mut merge).collect();
         let summary = self.summary();
         merged.extend(sentence(&plan, &summary));
+        merged.extend(footnote(&plan, self.still.left_out.as_deref()));
         let document = Document {
             style: style(theme) + &animation.style(),
             definitions: [definitions(&plan, &moments, &self.still.chart), animation.definitions()].concat(),
@@ -153,6 +155,11 @@ fn sentence(plan: &Plan, runs: &[Run]) -> Option<Block> {
     let lines = balance(runs, BODY, plan.width - 2.0 * MARGIN, most);
     let height = lines.len() as f64 * LINE + 18.0;
     (!runs.is_empty()).then(|| Block { height, elements: write_lines(&lines, BODY, "soft", 23.0) })
+}
+
+fn footnote(plan: &Plan, text: Option<&str>) -> Option<Block> {
+    let lines = balance(&[Run::plain(text?)], BODY, plan.width - 2.0 * MARGIN, MOST_LINES_IF_NARROW);
+    Some(Block { height: lines.len() as f64 * LINE + 6.0, elements: write_lines(&lines, BODY, "soft", 11.0) })
 }
 
 fn write_lines(lines: &[Vec<Run>], font: Font, colour: &str, baseline: f64) -> Vec<Element> {

@@ -1,5 +1,6 @@
 //! A Deployment at one moment of an experiment, with what happens before and after it.
 
+use rollscope_playground::assumptions::left_out;
 use rollscope_playground::branch::Branch;
 use rollscope_playground::chart::{Chart, ShownTime, chart, time_axis};
 use rollscope_playground::experiment::Experiment;
@@ -21,6 +22,8 @@ pub struct Scene {
     pub now: SimTime,
     /// Explains the last change to this Deployment.
     pub why: Option<WhyView>,
+    /// A sentence about what is not simulated and may change the outcome.
+    pub left_out: Option<String>,
     /// The key of the Deployment in the chart. Before one exists, this is the first one that will.
     pub charted: String,
     pub chart: Chart,
@@ -41,7 +44,17 @@ impl Scene {
         let charted = deployment.as_ref().map(|deployment| deployment.key.clone()).or_else(first).unwrap_or_default();
         let chart = chart(branch.samples(), &charted);
         let shown = ShownTime { looked_back_at: now.millis(), played_until: now.millis(), unfolded: BTreeSet::new() };
-        Scene { now, why: deployment.as_ref().and_then(why), axis: time_axis(branch, &chart, &shown), charted, chart, deployment, language }
+        let left_out = left_out(branch.cluster(), branch.inputs(), &charted, language);
+        Scene {
+            now,
+            left_out,
+            why: deployment.as_ref().and_then(why),
+            axis: time_axis(branch, &chart, &shown),
+            charted,
+            chart,
+            deployment,
+            language,
+        }
     }
 }
 

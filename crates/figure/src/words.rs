@@ -97,7 +97,8 @@ impl Scene {
             facts.push(if rs.tag.is_empty() { counts } else { language.say("{}: {}", &[&rs.tag, &counts]) });
         }
         let sentence: String = self.sentence().into_iter().map(|run| run.text).collect();
-        let facts: Vec<String> = facts.iter().map(|fact| language.say("{}.", &[fact])).chain([sentence]).collect();
+        let facts: Vec<String> =
+            facts.iter().map(|fact| language.say("{}.", &[fact])).chain([sentence]).chain(self.left_out.clone()).collect();
         facts.join(language.word(" ")).trim_end().to_string()
     }
 }

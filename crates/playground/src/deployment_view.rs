@@ -5,6 +5,7 @@
 
 mod bounds;
 mod names;
+mod obstacles;
 mod pod;
 mod recovery;
 mod replica_set;
@@ -32,6 +33,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
+pub(crate) use obstacles::{lasting_obstacle, may_make_way, obstacles};
 pub(crate) use pod::pod_view;
 pub(crate) use recovery::recovers_at;
 pub(crate) use unowned::unowned_view;

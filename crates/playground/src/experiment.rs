@@ -3,13 +3,14 @@
 //! A branch is fully determined by its configuration and its inputs. A command that is given in the past starts a new branch, and the old
 //! one stays as it was. `later_inputs.rs` tells which later inputs the new branch has.
 
+use crate::assumptions::{Alternative, commands_before, healthy_cluster};
 use crate::branch::Branch;
 use crate::command::{Command, Input};
 use crate::records::Moment;
 use crate::scenario::{FirstView, Scenario, ScenarioError, parse};
 use crate::timed_moment::{TimedMoment, WithinInstant};
 use crate::what_if::Trial;
-use rollscope_cluster::cluster::ClusterConfig;
+use rollscope_cluster::cluster::{ClusterConfig, NodeGroup};
 use rollscope_cluster::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
@@ -139,6 +140,41 @@ impl Experiment {
         } else if self.branch().has_played_future() {
             self.begin_branch();
         }
+    }
+
+    /// Starts a new branch in which an assumption has been false, and shows it at the present time.
+    pub fn assume(&mut self, alternative: &Alternative) {
+        let mut inputs = self.branch().inputs().to_vec();
+        let before = alternative.before.min(inputs.len());
+        let at = inputs.get(before).map_or(self.branch().now(), |next| next.at.min(self.branch().now()));
+        inputs.insert(before, Input { at, command: alternative.command.clone() });
+        self.replay_in_new_branch(self.branch().config().clone(), inputs, at);
+    }
+
+    /// Starts a new branch with the same commands in a healthy cluster, with the detailed kubelet and the scheduler.
+    pub fn simulate_in_detail(&mut self) {
+        let (old, healthy) = (self.branch().config().clone(), healthy_cluster());
+        let count = old.nodes.clamp(1, ClusterConfig::MAX_DESCRIBED_NODES);
+        let assumed = healthy.node_groups.iter().map(|group| NodeGroup { count, ..group.clone() }).collect();
+        let groups = if old.has_capacity() { old.node_groups.clone() } else { assumed };
+        let config = ClusterConfig { kubelet: healthy.kubelet, init_containers: old.init_containers.or(healthy.init_containers), ..old };
+        let mut copy = Branch::new(config.with_node_groups(groups), Vec::new());
+        for input in self.branch().inputs() {
+            copy.seek(input.at);
+            let needed = if let Command::Apply(manifest) = &input.command { commands_before(manifest, copy.cluster()) } else { Vec::new() };
+            for command in needed.into_iter().chain([input.command.clone()]) {
+                copy.run(command);
+            }
+        }
+        self.replay_in_new_branch(copy.config().clone(), copy.inputs().to_vec(), SimTime::START);
+    }
+
+    fn replay_in_new_branch(&mut self, config: ClusterConfig, inputs: Vec<Input>, forked_at: SimTime) {
+        let mut branch = Branch::new(config, inputs);
+        branch.seek(self.branch().now());
+        self.begin_branch();
+        (branch.forked_at, branch.number) = (Some(forked_at), self.branches_created);
+        *self.branch_mut() = branch;
     }
 
     /// Ends the last command that is still running, like Ctrl-C.

@@ -8,6 +8,7 @@
 pub mod forecast;
 mod format;
 pub mod measure;
+mod obstacle;
 mod pod_columns;
 mod pod_state;
 mod refusal;
@@ -42,4 +43,5 @@ pub mod what_if;
 // The page: what the user sees.
 mod deployment_view;
 pub mod explain;
+pub mod fixes;
 pub mod view;

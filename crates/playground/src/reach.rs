@@ -14,7 +14,9 @@ use std::collections::BTreeSet;
 pub(crate) struct Reach {
     /// The keys of Deployments that were changed, or whose ReplicaSets or Pods were.
     deployments: BTreeSet<String>,
-    /// Namespaces whose quota was changed.
+    /// The keys of Deployments that were created or got another template.
+    templates: BTreeSet<String>,
+    /// Namespaces in which a quota was changed, or an object that Pods may need.
     namespaces: BTreeSet<String>,
     has_nodes: bool,
 }
@@ -24,11 +26,16 @@ impl Reach {
         let mut reach = Reach::default();
         for change in changes {
             match change.new.as_ref().or(change.old.as_ref()) {
-                Some(Object::Deployment(d)) => drop(reach.deployments.insert(d.metadata.key().to_string())),
+                Some(Object::Deployment(d)) => {
+                    reach.deployments.insert(d.metadata.key().to_string());
+                    if !matches!(&change.old, Some(Object::Deployment(old)) if old.spec.template == d.spec.template) {
+                        reach.templates.insert(d.metadata.key().to_string());
+                    }
+                }
                 Some(Object::ReplicaSet(rs)) => reach.deployments.extend(owner_key(&rs.metadata)),
                 Some(Object::Pod(pod)) => reach.deployments.extend(deployment_of_pod(cluster, pod)),
                 Some(Object::Node(_)) => reach.has_nodes = true,
-                Some(object) if change.resource == Resource::ResourceQuotas => {
+                Some(object) if affects_pods(change.resource, cluster) => {
                     reach.namespaces.insert(object.metadata().namespace.to_string());
                 }
                 _ => {}
@@ -43,7 +50,19 @@ impl Reach {
     }
 }
 
+fn affects_pods(resource: Resource, cluster: &Cluster) -> bool {
+    use Resource::*;
+    let is_needed = matches!(resource, ConfigMaps | Secrets | PersistentVolumeClaims | ServiceAccounts | LimitRanges);
+    resource == ResourceQuotas || (is_needed && cluster.kubelets().is_detailed())
+}
+
 impl Branch {
+    /// Returns the index of the last input so far that gave a Deployment, `namespace/name`, a template.
+    pub(crate) fn last_new_template(&self, deployment: &str) -> usize {
+        let gives_template = |&input: &usize| self.reach(input).is_some_and(|reach| reach.templates.contains(deployment));
+        (0..self.moment().inputs).rfind(gives_template).unwrap_or(0)
+    }
+
     /// Returns whether an input may matter for a Deployment, `namespace/name`. A command that has changed nothing does not.
     pub fn concerns(&self, input: usize, deployment: &str) -> bool {
         let (Some(reach), Some(input)) = (self.reach(input), self.inputs().get(input)) else { return true };

@@ -30,6 +30,7 @@ pub use detail::{Detail, OriginView, Turn, detail};
 pub use node_detail::NodeDetail;
 pub use objects::{ObjectView, object_yaml, objects};
 pub use placement::{PlacementView, RefusedNodes, SCORE_PARTS, ScoredNodes};
+pub use rollscope_cluster::cluster::ClusterConfig;
 pub use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};

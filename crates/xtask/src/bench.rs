@@ -80,7 +80,7 @@ fn browser_script(project: &Project, name: &str) -> Result<Command> {
 fn print_rollouts(native: &[Value], chromium: &[Value]) {
     println!("Creating N Pods and updating all of them. Processor time:");
     println!(
-        "{:>7} {:<10} {:>9} {:>11} {:>10} {:>16} {:>9} {:>12} {:>7}",
+        "{:>7} {:<20} {:>9} {:>11} {:>10} {:>16} {:>9} {:>12} {:>7}",
         "Pods", "ready", "writes", "native, ms", "µs/write", "allocations/Pod", "peak, MB", "Chromium, ms", "ratio"
     );
     for row in native.iter().filter(|row| row["pods"].is_number()) {
@@ -89,7 +89,7 @@ fn print_rollouts(native: &[Value], chromium: &[Value]) {
         let in_page = chromium.iter().find(same).and_then(|other| other["milliseconds"].as_f64()).unwrap_or(f64::NAN);
         let milliseconds = number("milliseconds");
         println!(
-            "{:>7} {:<10} {:>9} {milliseconds:>11.1} {:>10.2} {:>16.1} {:>9.1} {in_page:>12.1} {:>7.2}",
+            "{:>7} {:<20} {:>9} {milliseconds:>11.1} {:>10.2} {:>16.1} {:>9.1} {in_page:>12.1} {:>7.2}",
             number("pods"),
             row["ready"].as_str().unwrap_or_default(),
             number("writes"),

@@ -67,7 +67,7 @@ impl App {
                     }
                     <Stage snapshot={page.snapshot.clone()} choices={self.display.stage.clone()} aimed={page.failures.aimed_pods.clone()}
                         is_fast={self.time.is_fast()} has_commands_ahead={page.clock.has_commands_ahead} preview={page.preview.clone()}
-                        is_manifest_open={shown.has(Panel::Manifest)} progress={page.progress} next_step={self.next_step(&shown)} {visit}
+                        fixes={page.fixes.clone()} is_manifest_open={shown.has(Panel::Manifest)} progress={page.progress} next_step={self.next_step(&shown)} {visit}
                         is_playing={self.time.is_playing()} act={act.clone()} />
                     if layout.is_phone && has_names {
                         <PanelNames visible={shown.clone()} act={act.clone()} />
@@ -153,7 +153,7 @@ impl App {
                 if shown.has(Panel::Why) {
                     <Staggered {is_fast} delay_frames=3>
                         <Why snapshot={page.snapshot.clone()} action={page.explained.map_or(0, |action| action.number)}
-                            deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} act={act.clone()} />
+                            deployment={page.deployment} progress={page.progress} upcoming={page.upcoming.clone()} fixes={page.fixes.clone()} act={act.clone()} />
                     </Staggered>
                 }
                 if shown.has(Panel::Events) {
@@ -169,10 +169,10 @@ impl App {
         html! {
             <div class="foot">
                 <Time snapshot={page.snapshot.clone()} deployment={page.deployment} status={self.messages.status.clone()} clock={page.clock} timeline={page.timeline.clone()}
-                    is_empty={page.timeline.marks.is_empty()} branches={page.branches.clone()} outlook={page.outlook.clone()}
+                    is_empty={page.timeline.marks.is_empty()} branches={page.branches.clone()} outlook={page.outlook.clone()} basis={page.basis.clone()}
                     is_playing={self.time.is_playing()} speed={self.time.speed} next_step={self.next_step(shown)} {apply} {visit} act={act.clone()} />
                 <Timeline view={page.timeline.clone()} clock={page.clock} has_controllers={shown.has(Panel::Events)}
-                    explained_second={page.explained.map(|action| action.second)} outlook={page.outlook.clone()}
+                    explained_second={page.explained.map(|action| action.second)} outlook={page.outlook.clone()} basis={page.basis.clone()}
                     bet={self.lesson.view().and_then(|lesson| lesson.bet_line.clone())} act={act.clone()} />
             </div>
         }

@@ -1,5 +1,6 @@
 //! The components draw the page from their properties, and send what the user does to `App` as actions.
 
+mod assumptions;
 mod branches;
 mod cell;
 mod cells;

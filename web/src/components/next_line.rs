@@ -3,10 +3,13 @@
 use super::icon::icon;
 use super::time::play_button;
 use super::why::name;
-use crate::app::{Action, DisplayAction, ManifestAction, NextStep, Panel, TerminalAction};
+use crate::app::{Action, AssumptionsAction, DisplayAction, ManifestAction, NextStep, Panel, TerminalAction};
 use crate::engine::page::progress::Progress;
 use crate::words::{language, t, tf};
+use rollscope_playground::command::Command;
+use rollscope_playground::fixes::Fix;
 use rollscope_playground::view::{DeploymentView, Undo, duration, thousands};
+use std::rc::Rc;
 use std::time::Duration;
 use yew::prelude::*;
 
@@ -28,6 +31,7 @@ pub(crate) struct Visit {
 pub(crate) struct NextLineProps {
     pub deployment: DeploymentView,
     pub progress: Progress,
+    pub fixes: Rc<[Fix]>,
     pub next_step: NextStep,
     pub visit: Visit,
     pub is_playing: bool,
@@ -126,18 +130,26 @@ fn moves(props: &NextLineProps) -> Html {
     }
 }
 
-/// Tells why the rollout is stuck, with a button that undoes it.
+/// Tells why the rollout is stuck, with buttons that mend and undo it.
 fn stuck(props: &NextLineProps) -> Html {
     let Some(stuck) = &props.deployment.stuck else { return Html::default() };
     html! {
         <div class="next-line stuck">
             { icon("err") }
             <p><b>{ &stuck.title }</b>{ t(" ") }{ &stuck.details }</p>
-            if let Some(undo) = &props.deployment.undo {
-                { undo_button(undo, props) }
-            }
+            <div class="ways-out">
+                { props.fixes.first().filter(|_| !props.visit.is_lesson).map(|fix| fix_button(fix, &props.act)) }
+                { props.deployment.undo.as_ref().map(|undo| undo_button(undo, props)) }
+            </div>
         </div>
     }
+}
+
+pub(super) fn fix_button(fix: &Fix, act: &Callback<Action>) -> Html {
+    let tried = t("Tried in a copy: the rollout completes.");
+    let title = if let Command::Kubectl(line) = &fix.command { format!("{tried}\n{line}") } else { tried.to_string() };
+    let (label, fix) = (fix.label(language()), fix.clone());
+    html! { <button type="button" class="btn fix" {title} onclick={act.reform(move |_: MouseEvent| Action::Assumptions(AssumptionsAction::Fix(fix.clone())))}>{ label }</button> }
 }
 
 fn undo_button(undo: &Undo, props: &NextLineProps) -> Html {

@@ -20,6 +20,7 @@ use crate::engine::page::progress::Progress;
 use crate::engine::page::shown_deployment;
 use crate::words::{language, t, tf};
 use rollscope_figure::scale::Scale;
+use rollscope_playground::fixes::Fix;
 use rollscope_playground::scenario::Grouping;
 use rollscope_playground::view::{DeploymentView, ReplicaSetView, Snapshot, duration};
 use std::collections::BTreeSet;
@@ -38,6 +39,7 @@ pub(crate) struct StageProps {
     pub preview: Option<Rc<Preview>>,
     pub is_manifest_open: bool,
     pub progress: Progress,
+    pub fixes: Rc<[Fix]>,
     pub next_step: NextStep,
     pub visit: Visit,
     pub is_playing: bool,
@@ -139,7 +141,7 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
             } else {
                 <StageHead snapshot={props.snapshot.clone()} deployment={deployment.clone()} choices={props.choices.clone()} act={props.act.clone()} />
             }
-            <NextLine deployment={deployment.clone()} progress={props.progress} next_step={props.next_step} visit={props.visit}
+            <NextLine deployment={deployment.clone()} fixes={props.fixes.clone()} progress={props.progress} next_step={props.next_step} visit={props.visit}
                 is_playing={props.is_playing} act={props.act.clone()} />
             if !props.visit.is_first && !deployment.key.is_empty() {
                 <Conditions conditions={deployment.conditions.clone()} deadline={deployment.deadline_left} deployment={deployment.key.clone()} act={props.act.clone()} />

@@ -1,5 +1,6 @@
 //! The time panel: clock, controls, speed, branches and forecast.
 
+use super::assumptions::Assumptions;
 use super::branches::Branches;
 use super::icon::icon;
 use super::next_line::Visit;
@@ -7,6 +8,7 @@ use super::why::sentence;
 use crate::app::{Action, FASTEST, ManifestAction, NextStep, SLOWEST, TimeAction};
 use crate::browser::dom::{input_value, selected_value};
 use crate::engine::page::Clock;
+use crate::engine::page::basis::Basis;
 use crate::engine::page::forecast::{Outlook, PlannedStep};
 use crate::engine::page::timeline::{BranchView, TimelineView};
 use crate::words::{t, tf};
@@ -35,6 +37,7 @@ pub(crate) struct TimeProps {
     pub speed: i32,
     pub branches: Rc<Vec<BranchView>>,
     pub outlook: Outlook,
+    pub basis: Rc<Basis>,
     pub next_step: NextStep,
     /// On phones, the name of Apply while it is the next step: the manifest may be out of sight.
     pub apply: Option<String>,
@@ -85,7 +88,10 @@ pub(crate) fn Time(props: &TimeProps) -> Html {
                     <Speed speed={props.speed} act={props.act.clone()} />
                 </div>
             }
-            <p class="forecast">{ describe_outlook(&props.outlook) }</p>
+            <div class="outlook">
+                <p class="forecast">{ describe_outlook(&props.outlook) }</p>
+                <Assumptions basis={props.basis.clone()} id="assumptions" act={props.act.clone()} />
+            </div>
             <label class="scrub"><span class="sr">{ t("Time") }</span>
                 <input type="range" min="0" max="100" step="0.1" value={format!("{:.1}", props.timeline.axis.place(now_millis))} aria-valuetext={now} oninput={scrub} />
             </label>

@@ -5,11 +5,13 @@ mod quiet;
 mod reading;
 mod rows;
 
+use super::assumptions::Assumptions;
 use super::time::describe_outlook;
 use crate::app::{Action, BetLine, TimeAction};
 use crate::browser::chart::{Drawing, load};
 use crate::browser::dom;
 use crate::engine::page::Clock;
+use crate::engine::page::basis::Basis;
 use crate::engine::page::forecast::Outlook;
 use crate::engine::page::timeline::{Tick, TimelineView};
 use crate::words::t;
@@ -40,6 +42,7 @@ pub(crate) struct TimelineProps {
     pub explained_second: Option<u64>,
     /// Phones show the forecast here.
     pub outlook: Outlook,
+    pub basis: Rc<Basis>,
     /// Drawn in the chart.
     pub bet: Option<BetLine>,
     pub act: Callback<Action>,
@@ -125,7 +128,10 @@ impl Component for Timeline {
                     { self.slider(ctx.props(), ctx.link()) }
                     { quiet_times(axis, act) }
                 </div>
-                <p class="forecast">{ describe_outlook(outlook) }</p>
+                <div class="outlook">
+                    <p class="forecast">{ describe_outlook(outlook) }</p>
+                    <Assumptions basis={ctx.props().basis.clone()} id="assumptions-below" act={act.clone()} />
+                </div>
             </section>
         }
     }

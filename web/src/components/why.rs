@@ -1,10 +1,12 @@
 //! Why?: what happened last and why, what limits the rollout, and what happens next.
 
 use super::icon::icon;
+use super::next_line::fix_button;
 use crate::app::{Action, DisplayAction, TimeAction};
 use crate::engine::page::progress::Progress;
 use crate::words::{language, t, tf};
 use rollscope_playground::explain::{CalculationRow, Upcoming};
+use rollscope_playground::fixes::Fix;
 use rollscope_playground::view::{DeploymentView, Piece, Snapshot, Wait, WhyDecision, WhyView, clock, duration};
 use std::ops::Range;
 use std::rc::Rc;
@@ -19,6 +21,7 @@ pub(crate) struct WhyProps {
     pub deployment: usize,
     pub progress: Progress,
     pub upcoming: Option<Upcoming>,
+    pub fixes: Rc<[Fix]>,
     pub act: Callback<Action>,
 }
 
@@ -46,6 +49,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
                 } else {
                     <div class="why-body"><p class="why-head">{ t("No controller has acted on the last change yet.") }</p></div>
                 }
+                { fixes(props) }
                 { next(props) }
             </div>
         </section>
@@ -118,6 +122,18 @@ fn not_more(why: &WhyView, props: &WhyProps) -> Html {
             }
             { for wait.map(draw_wait) }
         </div>
+    }
+}
+
+fn fixes(props: &WhyProps) -> Html {
+    html! {
+        if !props.fixes.is_empty() {
+            <div class="why-body">
+                <h3>{ t("What helps?") }</h3>
+                <p>{ t("Tried in a copy: the rollout completes.") }</p>
+                <div class="ways-out">{ for props.fixes.iter().map(|fix| fix_button(fix, &props.act)) }</div>
+            </div>
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 //! user has chosen to see has changed.
 
 pub(crate) mod apply;
+pub(crate) mod basis;
 pub(crate) mod failures;
 pub(crate) mod forecast;
 pub(crate) mod progress;
@@ -13,6 +14,7 @@ use super::Engine;
 use super::memo::Memo;
 use crate::words::language;
 use apply::{ApplyOutcome, ImageStart, Preview};
+use basis::Basis;
 use failures::{FailureChoices, FailuresView};
 use forecast::Outlook;
 use progress::Progress;
@@ -20,6 +22,7 @@ use records::{RecordsChoices, RecordsView};
 use rollscope_figure::scene::UNOWNED;
 use rollscope_playground::chart::Chart;
 use rollscope_playground::explain::Upcoming;
+use rollscope_playground::fixes::Fix;
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::time_axis::TimeAxis;
 use rollscope_playground::view::{self, DeploymentView, Detail, Snapshot, Subject};
@@ -67,6 +70,9 @@ pub(crate) struct Page {
     /// `None` until it is known.
     pub upcoming: Option<Upcoming>,
     pub outlook: Outlook,
+    pub basis: Rc<Basis>,
+    /// Changes that have completed the stuck rollout in a copy.
+    pub fixes: Rc<[Fix]>,
     pub progress: Progress,
     pub timeline: Rc<TimelineView>,
     pub branches: Rc<Vec<BranchView>>,
@@ -175,7 +181,7 @@ impl Engine {
             changes: self.changes(),
             is_future_known: self.is_future_known(),
             known_steps: selection.is_playing.then(|| self.branch().known_steps().len()),
-            finished_trials: self.trials.finished(),
+            finished_trials: self.finished_trials(),
             selection,
         };
         if self.memory.page.is_from(&source) {
@@ -183,8 +189,12 @@ impl Engine {
         }
         let page = self.compute_page(&source);
         // Computing the page may have started other trials.
-        self.memory.page.set(PageSource { finished_trials: self.trials.finished(), ..source }, page);
+        self.memory.page.set(PageSource { finished_trials: self.finished_trials(), ..source }, page);
         true
+    }
+
+    fn finished_trials(&self) -> usize {
+        self.trials.finished() + self.fixes.search.found().len()
     }
 
     /// Returns the last page with a new clock, which is fast enough for every frame. It is the same page if nobody would see a difference.
@@ -222,8 +232,11 @@ impl Engine {
         let wants_trial = selection.can_apply && (!is_draft_applied || has_changed_since_applied);
         let explained_step = snapshot.why.as_ref().map(|why| why.step);
         let apply_outcome = self.try_to_apply(&selection.draft, &key, wants_trial);
+        let fixes = self.fixes(snapshot.deployments.iter().find(|deployment| deployment.key == key));
         let branch = self.experiment.branch();
         Page {
+            basis: Rc::new(self.basis(&key)),
+            fixes: fixes.into(),
             clock: self.clock(&timeline),
             deployment: snapshot.deployments.iter().position(|deployment| deployment.key == key).unwrap_or(0),
             details: selection.details.as_ref().and_then(|subject| view::detail(branch, &snapshot, subject, language())).map(Rc::new),

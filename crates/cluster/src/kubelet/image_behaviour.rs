@@ -24,6 +24,13 @@ impl Delay {
         }
     }
 
+    pub fn longest(&self) -> Duration {
+        match self {
+            Delay::InTurn(list) => list.iter().max().copied().unwrap_or_default(),
+            Delay::Range(_, to) => *to,
+        }
+    }
+
     pub fn longer_by(self, more: Duration) -> Delay {
         match self {
             Delay::InTurn(list) => Delay::InTurn(list.into_iter().map(|delay| delay + more).collect()),

@@ -96,6 +96,11 @@ impl Kubelets {
         if let Pods::Detailed(pods) = &self.pods { pods.shared_disk(pod) } else { None }
     }
 
+    /// Returns the claim whose disk a Pod waits for, and the node on which other Pods use it.
+    pub fn awaited_disk(&self, pod: Uid) -> Option<(EcoString, EcoString)> {
+        if let Pods::Detailed(pods) = &self.pods { pods.awaited_disk(pod) } else { None }
+    }
+
     /// Returns how containers of an image behave that start now.
     pub fn image_behaviour(&self, image: &str) -> ImageBehaviour {
         ImageBehaviour::clone(&self.images.behaviour(image))

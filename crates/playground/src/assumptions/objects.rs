@@ -8,18 +8,18 @@ use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::references::{self, Reference};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Returns a manifest with the objects that a healthy cluster would have.
 ///
 /// An object that the Deployment needs already is left missing: somebody has deleted it on purpose.
 pub(super) fn stand_ins(manifest: &Manifest, cluster: &Cluster) -> Option<Manifest> {
     let context = cluster.namespace_of_context();
-    let mut wanted: BTreeMap<(Resource, &str, EcoString), BTreeSet<EcoString>> = BTreeMap::new();
+    let mut wanted: BTreeMap<&str, Vec<Reference>> = BTreeMap::new();
     for object in manifest.objects() {
         let Some(spec) = &object.pod_spec else { continue };
         let present = cluster.store().deployment(&object.key(context)).map(|d| references::of_pod(d.spec.template.spec.value()));
-        for reference in references::of_pod(spec) {
+        for mut reference in references::of_pod(spec) {
             let namespace = if reference.resource.info().namespaced { object.namespace(context) } else { "" };
             let is_brought = |other: &ManifestObject| {
                 other.resource == Some(reference.resource)
@@ -33,13 +33,13 @@ pub(super) fn stand_ins(manifest: &Manifest, cluster: &Cluster) -> Option<Manife
             };
             if is_lacking && !manifest.objects().iter().any(is_brought) {
                 let has = existing.and_then(|existing| existing.get("data")).map(Value::string_map).unwrap_or_default();
-                let keys = has.into_keys().map(EcoString::from).chain(reference.keys);
-                wanted.entry((reference.resource, namespace, reference.name)).or_default().extend(keys);
+                reference.keys.extend(has.into_keys().map(EcoString::from));
+                wanted.entry(namespace).or_default().push(reference);
             }
         }
     }
-    let documents: Vec<String> =
-        wanted.iter().map(|((resource, namespace, name), keys)| stand_in(*resource, namespace, name, keys)).collect();
+    let of_namespace = |(namespace, all)| Reference::merged(all).into_iter().map(move |reference| stand_in(&reference, namespace));
+    let documents: Vec<String> = wanted.into_iter().flat_map(of_namespace).collect();
     (!documents.is_empty()).then(|| documents.join("---\n").into())
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn is_stand_in(cluster: &Cluster, reference: &Reference, namespace: &
 }
 
 /// Returns an object that lets every Pod start. A claim can therefore be used on many nodes.
-pub(crate) fn stand_in(resource: Resource, namespace: &str, name: &str, keys: &BTreeSet<EcoString>) -> String {
+pub(crate) fn stand_in(Reference { resource, name, keys }: &Reference, namespace: &str) -> String {
     let data = |value: &str| keys.iter().map(|key| format!("{}: {value}", quoted(key))).collect::<Vec<_>>().join(", ");
     let (version, rest) = match resource {
         Resource::ConfigMaps => ("v1", format!("data: {{{}}}\n", data("assumed"))),

@@ -1,7 +1,8 @@
 //! Says why a rollout is stuck, and how to undo it.
 
-use super::{ReplicaSetView, Stuck, Undo, recovers_at};
+use super::{ReplicaSetView, Stuck, Undo, lasting_obstacle, recovers_at};
 use crate::format::{clock, pod_count};
+use crate::obstacle::Obstacle;
 use crate::pod_state::PodState;
 use crate::refusal::{Refusal, refusal};
 use rollscope_api::deployment::Deployment;
@@ -18,7 +19,15 @@ pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[Replica
     let new = replica_sets.iter().find(|rs| rs.is_new)?;
     let object = cluster.store().replica_set(&format!("{}/{}", d.metadata.namespace, new.name))?;
     let refused = refusal(cluster, object);
-    if new.count(PodState::PullFails) + new.count(PodState::CrashLoop) == 0 && !is_late && refused.is_none() {
+    let obstacle = lasting_obstacle(cluster, &d.metadata.namespace, replica_sets, is_late);
+    // The name of the ReplicaSet says which image is meant.
+    let is_main_image = |obstacle: &Obstacle| matches!(obstacle, Obstacle::PullFails { image } if *image == new.image);
+    if let Some(obstacle) = obstacle.filter(|obstacle| !is_main_image(obstacle) || new.count(PodState::PullFails) == 0) {
+        let title = language.say("{} is stuck: {}.", &[&new.tag, &obstacle.describe(language)]);
+        return Some(Stuck { title, details: consequences(replica_sets, language), ends_by_itself: false });
+    }
+    let fails = new.count(PodState::PullFails) + new.count(PodState::CrashLoop) > 0;
+    if !fails && !is_late && refused.is_none() {
         return None;
     }
     let tag = &new.tag;
@@ -41,6 +50,10 @@ pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[Replica
         (0, ..) => language.say("{} is stuck: its container keeps crashing.", &[tag]),
         _ => language.say("{} is stuck: the image cannot be pulled.", &[tag]),
     };
+    Some(Stuck { title, details: consequences(replica_sets, language), ends_by_itself: false })
+}
+
+fn consequences(replica_sets: &[ReplicaSetView], language: Language) -> String {
     let (mut details, old) = (Vec::new(), replica_sets.iter().filter(|rs| !rs.is_new));
     let serving: Vec<String> = old.clone().filter(|rs| rs.count(PodState::Available) > 0).map(|rs| rs.tag.clone()).collect();
     match serving.len() {
@@ -51,7 +64,7 @@ pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[Replica
     if old.count() > 0 {
         details.push(language.word("Kubernetes does not roll back by itself.").to_string());
     }
-    Some(Stuck { title, details: details.join(language.word(" ")), ends_by_itself: false })
+    details.join(language.word(" "))
 }
 
 fn quota_changed(new: &ReplicaSetView, retry_at: &str, language: Language) -> Stuck {

@@ -1,8 +1,9 @@
 //! Explains what a rollout is waiting for, and until when if that is known.
 
 use super::{Piece, Writer, text};
-use crate::deployment_view::{DeploymentView, PodView, ReplicaSetView, recovers_at};
+use crate::deployment_view::{DeploymentView, PodView, ReplicaSetView, may_make_way, obstacles, recovers_at};
 use crate::format::{clock, duration, pod_count};
+use crate::obstacle::Obstacle;
 use crate::pod_state::{PodState, available_at};
 use crate::refusal::refusal;
 use rollscope_api::meta::Uid;
@@ -44,8 +45,12 @@ pub(crate) fn waits(cluster: &Cluster, deployment: &DeploymentView, language: La
     let pods_with_events = if is_starting { cluster.kubelets().pods_with_events_due() } else { BTreeSet::new() };
     for rs in &deployment.replica_sets {
         waits.extend(finder.refused_pods(rs));
-        waits.extend(finder.starting_pods(rs, &pods_with_events));
-        waits.extend(finder.failing_pods(rs));
+        let blocked = finder.blocked_pods(rs);
+        if blocked.is_empty() {
+            waits.extend(finder.starting_pods(rs, &pods_with_events));
+            waits.extend(finder.failing_pods(rs));
+        }
+        waits.extend(blocked);
     }
     waits.extend(finder.pending_pods());
     waits.extend(finder.pods_on_lost_nodes());
@@ -169,6 +174,18 @@ impl WaitFinder<'_> {
         })
     }
 
+    /// Returns a wait for each obstacle that the scheduler or the detailed kubelet knows.
+    fn blocked_pods(&self, rs: &ReplicaSetView) -> Vec<Wait> {
+        let wait = |(obstacle, count): (Obstacle, usize)| {
+            let values: [&dyn Display; 3] = [&self.pods(count), &rs.tag, &obstacle.describe(self.language)];
+            match obstacle.is_due_to_pods() && may_make_way(self.cluster, self.namespace(), &self.deployment.replica_sets) {
+                true => self.say("{0} of {1} must wait for other Pods to go: {2}.", &values),
+                false => self.stuck("{0} of {1} cannot become ready: {2}.", &values),
+            }
+        };
+        obstacles(self.cluster, self.namespace(), rs).into_iter().map(wait).collect()
+    }
+
     /// Returns one wait for Pods that will become ready, and one for Pods that run but stay unready: nothing more is due on their nodes.
     fn starting_pods(&self, rs: &ReplicaSetView, pods_with_events: &BTreeSet<Uid>) -> impl Iterator<Item = Wait> {
         let has_events = |pod: &&PodView| self.pod(pod).is_some_and(|pod| pods_with_events.contains(&pod.metadata.uid));
@@ -213,7 +230,8 @@ impl WaitFinder<'_> {
     }
 
     fn pending_pods(&self) -> Option<Wait> {
-        let pending = self.in_state(PodState::Pending).len();
+        let is_unexplained = |pod: &&PodView| self.pod(pod).is_some_and(|pod| Obstacle::of(pod, self.cluster).is_none());
+        let pending = self.in_state(PodState::Pending).into_iter().filter(is_unexplained).count();
         (pending > 0).then(|| self.stuck("{} without a node: no node is ready and takes new Pods.", &[&self.pods(pending)]))
     }
 

@@ -47,7 +47,8 @@ pub(super) fn require(cluster: &Cluster, deployment: &str, secret: &str) -> Opti
 pub(super) fn create(cluster: &Cluster, secret: &str) -> Command {
     let (namespace, name) = secret.split_once('/').unwrap_or(("default", secret));
     let keys: BTreeSet<_> = needed(cluster).into_iter().filter(|(other, _)| other == secret).flat_map(|(_, needed)| needed.keys).collect();
-    Command::Apply(stand_in(Resource::Secrets, namespace, name, &keys).into())
+    let reference = Reference { resource: Resource::Secrets, name: name.into(), keys: keys.into_iter().collect() };
+    Command::Apply(stand_in(&reference, namespace).into())
 }
 
 /// Returns the Secrets, `namespace/name`, that are needed but do not exist.

@@ -19,5 +19,5 @@ pub(crate) use image::image_text;
 pub use injection::parse_injection;
 pub use parse::{Scenario, ScenarioError, parse};
 pub(crate) use parse::{document, fail, object, text_of};
-pub use run::{Account, AccountLine, account, trace};
+pub use run::{Account, AccountLine, account, trace, trace_and_cluster};
 pub(crate) use write::quoted;

@@ -4,13 +4,13 @@ use super::mask::Masks;
 use super::parse::Scenario;
 use super::pod_lines::PodLines;
 use super::trace::{EventEntry, EventLine, InjectLine, RunLine, Sample, SampleLine, Seconds, sample};
-use crate::command::Command;
+use crate::command::{Command, Input};
 use crate::simulation::{Done, Simulation};
 use ecow::EcoString;
 use rollscope_api::event::Event;
 use rollscope_api::meta::Uid;
 use rollscope_cluster::apiserver::store::Change;
-use rollscope_cluster::cluster::ClusterConfig;
+use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::injection::Injection;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
@@ -42,6 +42,11 @@ struct Entry {
 
 /// Returns the trace of a scenario as JSON Lines, in the format of the traces that were recorded from Kubernetes' own code.
 pub fn trace(scenario: &Scenario) -> String {
+    trace_and_cluster(scenario).0
+}
+
+/// Returns the trace of a scenario, and the cluster at its end.
+pub fn trace_and_cluster(scenario: &Scenario) -> (String, Cluster) {
     let mut simulation = Simulation::new(&scenario.config);
     let mut recorder = Recorder::default();
     recorder.record_changes(&mut simulation);
@@ -50,7 +55,7 @@ pub fn trace(scenario: &Scenario) -> String {
         advance(scenario, &mut simulation, sampled_at, &mut |simulation| recorder.record_changes(simulation));
         recorder.record_sample(&simulation, &scenario.config);
     }
-    recorder.finish(scenario, &simulation)
+    (recorder.finish(scenario, &simulation), simulation.cluster)
 }
 
 /// Runs the steps of the scenario and everything else that is due by `until`. Calls `after` after each of them.
@@ -188,6 +193,10 @@ pub fn account(scenario: &Scenario) -> Account<'_> {
 }
 
 impl Account<'_> {
+    pub fn cluster(&self) -> &Cluster {
+        &self.simulation.cluster
+    }
+
     /// Returns the progress from 0 to 1.
     pub fn progress(&self) -> f64 {
         self.simulation.cluster.now().0 as f64 / self.scenario.until.0.max(1) as f64
@@ -208,7 +217,7 @@ impl Account<'_> {
                     lines.push((simulation.cluster.now(), event_line(event)));
                 }
             }
-            add_output(simulation, printed, &mut lines);
+            add_output(&self.scenario.steps, simulation, printed, &mut lines);
         });
         let counts = pod_counts(&self.simulation);
         let changed = counts.iter().filter(|line| !self.counts.contains(line));
@@ -224,13 +233,13 @@ fn event_line(event: &Event) -> AccountLine {
 }
 
 /// Adds new commands and what commands have printed since the last call. Updates `printed`.
-fn add_output(simulation: &Simulation, printed: &mut Vec<usize>, lines: &mut Vec<(SimTime, AccountLine)>) {
+fn add_output(steps: &[Input], simulation: &Simulation, printed: &mut Vec<usize>, lines: &mut Vec<(SimTime, AccountLine)>) {
     for (index, done) in simulation.done.iter().enumerate() {
         if index == printed.len() {
             printed.push(0);
             match done {
                 Done::Kubectl(process) => lines.push((process.started, AccountLine::Command(process.line.clone()))),
-                Done::Injected { at, pods } => lines.push((*at, AccountLine::Command(format!("inject ({pods} Pods)")))),
+                Done::Injected { at, pods } => lines.push((*at, AccountLine::Command(injection_line(&steps[index].command, *pods)))),
                 Done::Interrupted => {}
             }
         }
@@ -238,6 +247,13 @@ fn add_output(simulation: &Simulation, printed: &mut Vec<usize>, lines: &mut Vec
         let all = process.lines();
         lines.extend(all[printed[index]..].iter().map(|(line, is_error)| (line.at, AccountLine::Output(line.text.clone(), *is_error))));
         printed[index] = all.len();
+    }
+}
+
+fn injection_line(command: &Command, pods: usize) -> String {
+    match command {
+        Command::Inject(inject) if !matches!(inject.injection, Injection::Pods { .. }) => format!("inject {}", inject.text),
+        _ => format!("inject ({pods} Pods)"),
     }
 }
 

@@ -119,6 +119,10 @@ impl DetailedPods {
         self.pods.get(&pod).and_then(|state| state.worker.mounts.as_ref()).is_some_and(Mounts::were_tried)
     }
 
+    pub(super) fn awaited_disk(&self, pod: Uid) -> Option<(EcoString, EcoString)> {
+        self.attachments.awaited_by(pod)
+    }
+
     /// Reads the latest changes of Pods. Returns whether there were any changes at all.
     fn follow(&mut self, host: &mut Host<'_, '_>) -> bool {
         let (now, changes) = (host.client.now(), host.client.read(&mut self.watch));

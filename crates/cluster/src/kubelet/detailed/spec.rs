@@ -5,6 +5,7 @@ use ecow::{EcoString, eco_format};
 use rollscope_api::defaults::image_name_error;
 use rollscope_api::pod::PodSpec;
 use rollscope_api::value::Value;
+use std::ops::Range;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -99,6 +100,10 @@ impl ContainerSpec {
         self.probes.iter().find(|probe| probe.kind == kind)
     }
 
+    pub fn has_failing_hook(&self) -> bool {
+        self.post_start.as_ref().is_some_and(|hook| hook.fails)
+    }
+
     fn read(container: &Value, list: &str, pod: &Value) -> ContainerSpec {
         let (name, image, own_policy) = (container.text("name"), container.text("image"), container.text("restartPolicy"));
         let role = match (list, own_policy) {
@@ -152,6 +157,15 @@ impl Probe {
             })
         };
         [ProbeKind::Startup, ProbeKind::Readiness, ProbeKind::Liveness].into_iter().filter_map(read).collect()
+    }
+
+    /// Returns the probe that restarts a container whose application starts too slowly, and the longest starts that it always and ever allows.
+    ///
+    /// They count from the creation of the container, which takes a second. The probe's first turn is at most a period after its delay.
+    pub fn start_limit(probes: &[Probe]) -> Option<(ProbeKind, Range<Duration>)> {
+        let probe = probes.iter().find(|probe| probe.kind != ProbeKind::Readiness)?;
+        let ever = Duration::from_secs(1) + probe.initial_delay + probe.period * probe.failure_threshold;
+        Some((probe.kind, ever - probe.period..ever))
     }
 
     /// Returns the port that the probe asks, unless it runs a command.

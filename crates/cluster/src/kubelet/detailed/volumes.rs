@@ -102,6 +102,11 @@ impl Mounts {
 }
 
 impl Attachments {
+    pub(super) fn awaited_by(&self, pod: Uid) -> Option<(EcoString, EcoString)> {
+        let (claim, disk) = self.disks.iter().find(|(_, disk)| disk.waiting.contains(&pod) && !disk.users.is_empty())?;
+        Some((claim.rsplit('/').next().unwrap_or_default().into(), disk.node.clone()))
+    }
+
     /// Lets go of the disks of a Pod that has ended or is gone.
     pub(super) fn release(&mut self, pod: &Pod, is_node_down: bool, now: SimTime) {
         let uid = pod.metadata.uid;

@@ -1,0 +1,60 @@
+//! Turns a plain manifest into an experiment that rolls out each of its Deployments.
+
+use super::healthy_cluster;
+use crate::branch::Branch;
+use crate::experiment::Experiment;
+use crate::manifest::Manifest;
+use crate::series::is_over;
+use std::time::Duration;
+
+/// Lets the account of one rollout end before the next one begins.
+const PAUSE: Duration = Duration::from_secs(5);
+
+impl Experiment {
+    /// Applies a manifest in a healthy cluster. Then gives each Deployment that comes up the next version of its image, one after the other.
+    ///
+    /// The experiment is left at the end: all rollouts are complete, or have missed their deadline. Fails with errors and their lines if
+    /// the manifest has no Deployment, or kubectl refuses a part of it.
+    pub fn rolling_out(manifest: &Manifest) -> Result<Experiment, Vec<(u32, String)>> {
+        let mut experiment = Experiment::new(healthy_cluster());
+        let index = experiment.apply_manifest(manifest.clone());
+        if let Some(error) = experiment.branch().done().nth(index).and_then(|(_, done)| done.error()) {
+            let refusals = manifest.refusals(experiment.branch().cluster());
+            return Err(if refusals.is_empty() { vec![(1, error)] } else { refusals });
+        }
+        let context = experiment.branch().cluster().namespace_of_context().to_string();
+        let deployments = manifest.objects().iter().filter(|object| object.kind == "Deployment");
+        let keys: Vec<String> = deployments.map(|object| object.key(&context)).collect();
+        if keys.is_empty() {
+            return Err(vec![(1, "there is no Deployment to roll out".to_string())]);
+        }
+        keys.iter().for_each(|key| experiment.branch_mut().wait_for(key));
+        for key in &keys {
+            if is_over(experiment.branch().cluster(), key) {
+                let now = experiment.branch().now();
+                experiment.branch_mut().seek(now + PAUSE);
+                for command in experiment.branch().next_rollout(key) {
+                    experiment.apply(command);
+                }
+                experiment.branch_mut().wait_for(key);
+            }
+        }
+        Ok(experiment)
+    }
+}
+
+impl Branch {
+    /// Moves on in whole seconds until a rollout is complete or has missed its deadline, but for an hour at most.
+    fn wait_for(&mut self, deployment: &str) {
+        let end = self.now() + crate::branch::HORIZON;
+        let goes_on = |branch: &Branch| {
+            let Some(d) = branch.cluster().store().deployment(deployment) else { return false };
+            let is_late = d.status.conditions.iter().any(|condition| condition.reason == "ProgressDeadlineExceeded");
+            !is_late && !is_over(branch.cluster(), deployment) && branch.next_due().is_some() && branch.now() < end
+        };
+        self.settle();
+        while goes_on(self) {
+            self.seek(self.now() + Duration::from_secs(1));
+        }
+    }
+}

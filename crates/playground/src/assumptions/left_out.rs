@@ -1,0 +1,92 @@
+//! The things in a Deployment and around it that could change the outcome of a rollout, and that are not simulated.
+
+use super::workload::has_host_port;
+use crate::command::{Command, Input};
+use rollscope_api::value::Value;
+use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::object::Resource;
+use rollscope_cluster::references::{self, containers};
+use rollscope_words::{Language, key};
+
+/// A name, and whether a Pod's spec uses the thing.
+type Feature = (&'static str, fn(&Value) -> bool);
+
+fn of_detailed_kubelet() -> [Feature; 5] {
+    [
+        (key("probes"), |spec| in_containers(spec, &["startupProbe", "readinessProbe", "livenessProbe"])),
+        (key("init containers"), |spec| is_set(spec, "initContainers")),
+        (key("the other containers"), |spec| spec.list("containers").len() > 1),
+        (key("lifecycle hooks"), |spec| in_containers(spec, &["lifecycle"])),
+        (key("the volumes and objects that Pods need"), |spec| !references::of_pod(spec).is_empty()),
+    ]
+}
+
+fn of_scheduler() -> [Feature; 5] {
+    [
+        (key("affinity"), |spec| is_set(spec, "affinity")),
+        (key("node selectors"), |spec| is_set(spec, "nodeSelector")),
+        (key("spread constraints"), |spec| is_set(spec, "topologySpreadConstraints")),
+        (key("host ports"), has_host_port),
+        (key("room on nodes"), |spec| in_containers(spec, &["resources"])),
+    ]
+}
+
+fn of_no_model() -> [Feature; 7] {
+    [
+        (key("readiness gates"), |spec| is_set(spec, "readinessGates")),
+        (key("scheduling gates"), |spec| is_set(spec, "schedulingGates")),
+        (key("other schedulers"), |spec| !["", "default-scheduler"].contains(&spec.text("schedulerName"))),
+        (key("resource claims"), |spec| is_set(spec, "resourceClaims")),
+        (key("runtime classes"), |spec| is_set(spec, "runtimeClassName")),
+        (key("preemption"), |spec| is_set(spec, "priorityClassName")),
+        (key("CSI and ephemeral volumes"), |spec| {
+            spec.list("volumes").iter().any(|volume| is_set(volume, "csi") || is_set(volume, "ephemeral"))
+        }),
+    ]
+}
+
+fn is_set(value: &Value, key: &str) -> bool {
+    value.get(key).is_some_and(|member| !member.is_null() && !["{}", "[]", "\"\""].contains(&member.to_json().as_str()))
+}
+
+fn in_containers(spec: &Value, keys: &[&str]) -> bool {
+    containers(spec).any(|container| keys.iter().any(|key| is_set(container, key)))
+}
+
+/// Returns `Not simulated, and may change the outcome: probes, affinity.` for a Deployment, `namespace/name`, or `None` if there is nothing.
+pub fn left_out(cluster: &Cluster, inputs: &[Input], deployment: &str, language: Language) -> Option<String> {
+    let d = cluster.store().deployment(deployment)?;
+    let (spec, namespace) = (d.spec.template.spec.value(), d.metadata.namespace.as_str());
+    let (is_detailed, has_capacity) = (cluster.kubelets().is_detailed(), cluster.scheduler().has_capacity());
+    let of_kubelet = of_detailed_kubelet().into_iter().filter(|_| !is_detailed);
+    let features = of_kubelet.chain(of_scheduler().into_iter().filter(|_| !has_capacity)).chain(of_no_model());
+    let has = |resource: Resource| cluster.store().list_in(resource, namespace).next().is_some();
+    let namespace = cluster.store().get(Resource::Namespaces, namespace).map(|namespace| namespace.metadata());
+    let enforced = namespace.and_then(|namespace| namespace.labels.get("pod-security.kubernetes.io/enforce"));
+    let around = [
+        (key("the LimitRange"), !is_detailed && has(Resource::LimitRanges)),
+        (
+            key("a quota's refusal of containers without requests or limits"),
+            lacks_what_a_quota_counts(cluster, &d.metadata.namespace, spec),
+        ),
+        (key("Pod Security"), enforced.is_some_and(|level| level != "privileged")),
+        (key("the autoscaler"), has_applied(inputs, &["HorizontalPodAutoscaler", "ScaledObject", "VerticalPodAutoscaler"])),
+    ];
+    let used = features.map(|(name, is_used)| (name, is_used(spec))).chain(around);
+    let names: Vec<&str> = used.filter(|(_, is_used)| *is_used).map(|(name, _)| language.word(name)).collect();
+    (!names.is_empty()).then(|| language.say("Not simulated, and may change the outcome: {}.", &[&language.list(&names)]))
+}
+
+fn lacks_what_a_quota_counts(cluster: &Cluster, namespace: &str, spec: &Value) -> bool {
+    let is_lacking = |counted: &String| {
+        let (kind, name) = counted.split_once('.').unwrap_or(("requests", counted));
+        let has = |container: &Value| [kind, "limits"].iter().any(|kind| container.at_path(&["resources", kind, name]).is_some());
+        ["cpu", "memory"].contains(&name) && !containers(spec).all(has)
+    };
+    let quotas = cluster.store().list_in(Resource::ResourceQuotas, namespace);
+    quotas.filter_map(|quota| quota.as_unstructured()?.at_path(&["spec", "hard"])?.as_map()).flatten().any(|(name, _)| is_lacking(name))
+}
+
+fn has_applied(inputs: &[Input], kinds: &[&str]) -> bool {
+    inputs.iter().any(|input| matches!(&input.command, Command::Apply(manifest) if manifest.objects().iter().any(|object| kinds.contains(&object.kind.as_str()))))
+}
