@@ -105,6 +105,19 @@ pub fn is_label_value(value: &str) -> Vec<String> {
     problems(&[(value.len() > DNS1123_LABEL_MAX_LENGTH, "must be no more than 63 bytes"), (!is_valid, NOT_A_VALUE)])
 }
 
+/// Checks a key of a ConfigMap or Secret. Models `IsConfigMapKey`.
+pub fn config_key(key: &str) -> Vec<String> {
+    const MALFORMED: &str = "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or \
+        'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
+    problems(&[
+        too_long_for_subdomain(key),
+        (!consists_of(key, "-._"), MALFORMED),
+        (key == ".", "must not be '.'"),
+        (key == "..", "must not be '..'"),
+        (key != ".." && key.starts_with(".."), "must not start with '..'"),
+    ])
+}
+
 /// Checks whether a name can be a segment of a URL path. Models `content.IsPathSegmentName`.
 pub fn is_path_segment_name(name: &str) -> Vec<String> {
     if name == "." || name == ".." { vec![format!("may not be '{name}'")] } else { is_path_segment_prefix(name) }

@@ -1,7 +1,7 @@
 //! Formats objects for `-o json`, with keys in alphabetical order or in the order of Go's structs.
 //!
-//! Models `JSONPrinter` (k8s.io/cli-runtime). `set`, `rollout`, `autoscale`, `events` and the subcommands of `create` decode objects into
-//! Go's structs, which determine the order. `get`, `apply`, `label` and others print the server's JSON, whose keys are sorted.
+//! Models `JSONPrinter` (k8s.io/cli-runtime). `set`, `rollout`, `run`, `autoscale`, `events` and the subcommands of `create` decode objects
+//! into Go's structs, which determine the order. `get`, `apply`, `label` and others print the server's JSON, whose keys are sorted.
 
 use rollscope_api::go_text;
 use rollscope_api::schema::{self, Struct};
@@ -10,7 +10,7 @@ use std::fmt::Write;
 
 /// Returns whether a command decodes objects into Go's structs. `path` is its full name, such as `kubectl rollout undo`.
 pub(super) fn is_typed(path: &str) -> bool {
-    let typed = ["kubectl set ", "kubectl rollout ", "kubectl create ", "kubectl autoscale", "kubectl events"];
+    let typed = ["kubectl set ", "kubectl rollout ", "kubectl create ", "kubectl run", "kubectl autoscale", "kubectl events"];
     typed.iter().any(|start| path.starts_with(start))
 }
 
@@ -41,7 +41,7 @@ enum Order {
 }
 
 /// The keys of kinds that are not in the schema, at all levels of the object, in an order that fits all of their structs.
-const OTHER_KEYS: &str = "kind namespace name uid apiVersion resourceVersion metadata items involvedObject reason message source component \
+const OTHER_KEYS: &str = "kind namespace name uid apiVersion resourceVersion metadata data items involvedObject reason message source component \
     host firstTimestamp lastTimestamp count type eventTime action reportingComponent reportingInstance spec scaleTargetRef minReplicas \
     maxReplicas metrics resource target averageValue averageUtilization behavior status lastScaleTime currentReplicas desiredReplicas \
     currentMetrics conditions";
@@ -68,6 +68,7 @@ impl Order {
             Order::Struct(structure) => {
                 structure.member(name).and_then(|member| member.field.kind.element_struct()).map_or(Order::Alphabetical, Order::Struct)
             }
+            Order::Other if name == "data" => Order::Alphabetical,
             Order::Other if name == "metadata" => Order::Struct(schema::object_meta()),
             other => other,
         }

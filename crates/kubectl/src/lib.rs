@@ -2,7 +2,7 @@
 //!
 //! `process.rs` runs a command; `commands/` has a file for each command, and a table of all of them in `mod.rs`. `find.rs` looks up
 //! the objects that a command names, `output.rs` prints them. Leaves out: local files, other clusters and contexts, plugins, and all
-//! commands that need a running container (`exec`, `logs`, `port-forward`).
+//! commands that need a running container (`exec`, `attach`, `port-forward`).
 
 // Running a command.
 mod commands;

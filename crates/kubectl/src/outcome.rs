@@ -4,6 +4,7 @@ use crate::commands::delete::DeleteWait;
 use crate::commands::drain::Drain;
 use crate::commands::events::EventWatch;
 use crate::commands::get::Watch;
+use crate::commands::logs::Logs;
 use crate::commands::rollout::StatusWait;
 use crate::commands::scale::ScaleWait;
 use crate::commands::wait::ConditionWait;
@@ -28,6 +29,7 @@ pub(crate) enum WaitingCommand {
     Events(Box<EventWatch>),
     /// `get --watch`, which never ends by itself.
     Get(Box<Watch>),
+    Logs(Box<Logs>),
     RolloutStatus(Box<StatusWait>),
     /// `scale --timeout`.
     Scale(Box<ScaleWait>),
@@ -42,6 +44,7 @@ impl WaitingCommand {
             WaitingCommand::Drain(drain) => drain.poll(context),
             WaitingCommand::Events(watch) => watch.poll(context, changes),
             WaitingCommand::Get(watch) => watch.poll(context, changes),
+            WaitingCommand::Logs(logs) => logs.poll(context),
             WaitingCommand::RolloutStatus(status) => status.poll(context, changes),
             WaitingCommand::Scale(wait) => wait.poll(context),
             WaitingCommand::Wait(wait) => wait.poll(context, changes),
@@ -52,6 +55,7 @@ impl WaitingCommand {
     pub(crate) fn next_due(&self) -> Option<SimTime> {
         match self {
             WaitingCommand::Get(_) | WaitingCommand::Events(_) => None,
+            WaitingCommand::Logs(logs) => logs.next_due(),
             WaitingCommand::RolloutStatus(status) => status.deadline(),
             WaitingCommand::Delete(wait) => Some(wait.next_due()),
             WaitingCommand::Drain(drain) => Some(drain.next_due()),

@@ -5,7 +5,7 @@ use super::formats::*;
 use super::rules::{Report, Rule, Rule::*, Rules};
 use crate::errors::FieldError;
 use crate::field::Field;
-use crate::names::{consists_of, is_label_key, problems, too_long_for_subdomain};
+use crate::names::{config_key, is_label_key};
 
 pub(super) const VARIABLE: Rules = &[Required("name", &[VARIABLE_NAME]), Set("valueFrom", VALUE_FROM)];
 
@@ -68,18 +68,6 @@ const RESOURCES: &[&str] =
 
 pub(super) const RESOURCE: Rule = Required("resource", &[If(|name| resource_noun(name).is_none(), &[Unsupported(RESOURCES)])]);
 pub(super) const DIVISOR: Rule = Set("divisor", &[Check(divisor)]);
-
-fn config_key(key: &str) -> Vec<String> {
-    const MALFORMED: &str = "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or \
-        'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
-    problems(&[
-        too_long_for_subdomain(key),
-        (!consists_of(key, "-._"), MALFORMED),
-        (key == ".", "must not be '.'"),
-        (key == "..", "must not be '..'"),
-        (key != ".." && key.starts_with(".."), "must not start with '..'"),
-    ])
-}
 
 /// Checks a path such as `spec.nodeName` or `metadata.labels['app']`. `spec.host` is the old name of `spec.nodeName`.
 fn field_path(field: &Field, report: &mut Report) {

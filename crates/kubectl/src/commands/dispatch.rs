@@ -25,13 +25,11 @@ const NOT_MODELLED: &[&str] = &[
     "exec",
     "expose",
     "kustomize",
-    "logs",
     "options",
     "plugin",
     "port-forward",
     "proxy",
     "replace",
-    "run",
     "top",
 ];
 
@@ -44,12 +42,14 @@ const READ_ONLY: &[&str] = &[
     "config get-contexts",
     "config use-context",
     "config view",
+    "create secret",
     "describe",
     "edit",
     "events",
     "explain",
     "get",
     "help",
+    "logs",
     "rollout",
     "rollout history",
     "rollout status",
@@ -110,22 +110,24 @@ pub(crate) fn find_command(args: &[String]) -> Result<(Option<&'static Command>,
     let mut rest = args.to_vec();
     let Some(at) = next_word(&rest, 0) else { return Ok((None, rest)) };
     let name = rest.remove(at);
-    let Some(command) = by_path(&name) else { return Err(unknown_command(&name)) };
-    if is_group(command.path)
+    let Some(mut command) = by_path(&name) else { return Err(unknown_command(&name)) };
+    while is_group(command.path)
         && let Some(at) = next_word(&rest, at)
         && let Some(subcommand) = by_path(&format!("{} {}", command.path, rest[at]))
     {
         rest.remove(at);
-        return Ok((Some(subcommand), rest));
+        command = subcommand;
     }
     Ok((Some(command), rest))
 }
 
 fn by_path(path: &str) -> Option<&'static Command> {
     let path = match path {
+        "create cm" => "create configmap",
         "create deploy" => "create deployment",
         "create ns" => "create namespace",
         "create resourcequota" => "create quota",
+        "create sa" => "create serviceaccount",
         _ => path,
     };
     COMMANDS.iter().find(|command| command.path == path)
@@ -262,7 +264,7 @@ pub(super) fn run_group(context: &mut Context<'_>, call: &Call) -> Result<Outcom
         return Err(error.hint(Hint::new("{} has: {}", &[&call.path, &names.join(", ")])));
     }
     help::print_help(context, by_path(path))?;
-    if matches!(path, "config" | "set") {
+    if matches!(path, "config" | "create secret" | "set") {
         // The other groups print their help on standard output.
         context.err = vec![(0, std::mem::take(&mut context.out))];
     }

@@ -9,8 +9,8 @@ use crate::outcome::Outcome;
 
 const GROUPS: [(&str, &[&str]); 5] = [
     ("Deployments", &["rollout", "set", "scale", "autoscale"]),
-    ("Reading objects", &["get", "describe", "events", "wait"]),
-    ("Changing objects", &["apply", "create", "edit", "patch", "label", "annotate", "delete"]),
+    ("Reading objects", &["get", "describe", "events", "logs", "wait"]),
+    ("Changing objects", &["apply", "create", "run", "edit", "patch", "label", "annotate", "delete"]),
     ("Nodes", &["cordon", "uncordon", "drain", "taint"]),
     ("The API and kubectl", &["explain", "api-resources", "api-versions", "config", "version"]),
 ];

@@ -19,8 +19,10 @@ pub(crate) mod explain;
 pub(crate) mod get;
 mod help;
 pub(crate) mod label;
+pub(crate) mod logs;
 pub(crate) mod patch;
 pub(crate) mod rollout;
+mod run;
 pub(crate) mod scale;
 pub(crate) mod set;
 pub(crate) mod taint;
@@ -77,6 +79,35 @@ pub(crate) const COMMANDS: &[Command] = &[
         &[create::QUOTA_FLAGS, create::FLAGS, PRINT, DRY_RUN, FIELD_MANAGER],
         create::quota,
     ),
+    command(
+        "create configmap",
+        "Store settings that Pods can read",
+        "NAME [--from-literal=KEY=VALUE]...",
+        &[create::referenced::DATA_FLAGS, create::FLAGS, PRINT, DRY_RUN, FIELD_MANAGER],
+        create::referenced::config_map,
+    ),
+    command("create secret", "Store confidential values that Pods can read", "SUBCOMMAND", &[], create::referenced::other_secret),
+    command(
+        "create secret generic",
+        "Create a Secret from keys and values",
+        "NAME [--from-literal=KEY=VALUE]...",
+        &[create::referenced::DATA_FLAGS, create::referenced::SECRET_FLAGS, create::FLAGS, PRINT, DRY_RUN, FIELD_MANAGER],
+        create::referenced::generic_secret,
+    ),
+    command(
+        "create serviceaccount",
+        "Create an identity for Pods",
+        "NAME",
+        &[create::FLAGS, PRINT, DRY_RUN, FIELD_MANAGER],
+        create::referenced::service_account,
+    ),
+    command(
+        "run",
+        "Create a single Pod from an image",
+        "NAME --image=IMAGE [--command] [-- ARGUMENT...]",
+        &[run::FLAGS, PRINT, DRY_RUN, FIELD_MANAGER],
+        run::run,
+    ),
     command("set", "Change the containers of a Pod template", "SUBCOMMAND", &[], dispatch::run_group),
     command(
         "set image",
@@ -115,7 +146,20 @@ pub(crate) const COMMANDS: &[Command] = &[
         &[describe::FLAGS, FILES, SELECTOR],
         describe::run,
     ),
-    command("events", "Show what the controllers have reported", "[--for TYPE/NAME]", &[events::FLAGS, PRINT], events::run),
+    command(
+        "events",
+        "Show what controllers, the scheduler and kubelets have reported",
+        "[--for TYPE/NAME]",
+        &[events::FLAGS, PRINT],
+        events::run,
+    ),
+    command(
+        "logs",
+        "Print what a simulated application did",
+        "(POD | TYPE/NAME | -l SELECTOR) [-c CONTAINER] [--previous] [-f]",
+        &[logs::FLAGS, SELECTOR],
+        logs::run,
+    ),
     command(
         "delete",
         "Delete objects and wait until they are gone",

@@ -44,6 +44,9 @@ impl<'a> Objects<'a> {
 
     /// Returns the resource types that the first argument names.
     pub(super) fn types(&self) -> Vec<Resource> {
+        if self.path == "logs" {
+            return vec![Resource::Pods];
+        }
         let Some(first) = self.typed.args.first() else { return Vec::new() };
         let first = first.split('/').next().unwrap_or_default();
         first.split(',').filter_map(|name| mapping_for(name).ok()).collect()
@@ -54,6 +57,7 @@ impl<'a> Objects<'a> {
         let first = self.typed.args.first()?;
         let (resource, name) = match first.split_once('/') {
             Some((resource, name)) => (resource, name),
+            None if self.path == "logs" => ("pods", first.as_str()),
             None => (first.as_str(), self.typed.args.get(1)?.as_str()),
         };
         Some((mapping_for(resource).ok()?, name.to_string()))
@@ -65,17 +69,12 @@ impl<'a> Objects<'a> {
         self.cluster.store().get(resource, &key(namespace, &name)).map(Object::to_value)
     }
 
-    /// Returns the name and image of each container of the named object.
+    /// Returns the name and image of each container of the named object, followed by its init containers.
     pub(super) fn containers(&self) -> Vec<(String, String)> {
         let Some(object) = self.object() else { return Vec::new() };
-        let path: &[&str] = match object.at_path(&["spec", "template"]) {
-            Some(_) => &["spec", "template", "spec", "containers"],
-            None => &["spec", "containers"],
-        };
-        items(&object, path)
-            .iter()
-            .map(|container| (text(container, &["name"]).to_string(), text(container, &["image"]).to_string()))
-            .collect()
+        let spec = object.at_path(&["spec", "template"]).unwrap_or(&object).get("spec");
+        let all = spec.into_iter().flat_map(|spec| spec.list("containers").iter().chain(spec.list("initContainers")));
+        all.map(|container| (container.text("name").to_string(), container.text("image").to_string())).collect()
     }
 
     /// Returns the images of all Deployments and ReplicaSets, sorted.

@@ -33,6 +33,12 @@ fn offers_everything_that_can_follow() {
     let cluster = cluster();
     let cases: &[(&str, &[&str])] = &[
         ("kubectl ro", &["rollout"]),
+        ("create secret ", &["generic"]),
+        ("logs d", &["deployment/web"]),
+        ("logs deploy/web -c ", &["main", "side"]),
+        ("logs deploy/web s", &["side"]),
+        ("logs -l app", &["app=web"]),
+        ("run a --restart=N", &["--restart=Never"]),
         ("rollout s", &["status"]),
         ("k rollout ", &["history", "pause", "restart", "resume", "status", "undo"]),
         ("get dep", &["deployments"]),

@@ -17,6 +17,8 @@ enum Args {
     Nodes,
     /// `nodes NAME..`.
     TypeAndNodes,
+    /// `POD` or `TYPE/NAME`, and then a container.
+    PodAndContainer,
     /// `TYPE`.
     Type,
     /// Arguments that are not completed.
@@ -32,6 +34,7 @@ fn args_of(path: &str) -> Args {
         "get" | "describe" | "delete" | "edit" | "label" | "annotate" | "patch" | "wait" => Args::Any,
         "set image" | "set resources" | "set env" => Args::Only(PODS_AND_OWNERS),
         "scale" | "autoscale" => Args::Only(SCALABLE),
+        "logs" => Args::PodAndContainer,
         "explain" => Args::Type,
         "cordon" | "uncordon" | "drain" => Args::Nodes,
         "taint" => Args::TypeAndNodes,
@@ -49,6 +52,15 @@ pub(super) fn add_args(objects: &Objects<'_>, options: &mut Options<'_>) {
         (Args::Nodes, _) => add_names(objects, Resource::Nodes, "", options),
         (Args::TypeAndNodes, None) => options.add("nodes", "Node"),
         (Args::TypeAndNodes, Some(_)) => add_names(objects, Resource::Nodes, "", options),
+        (Args::PodAndContainer, None) if options.partial.contains('/') => add_types(objects, args, options),
+        (Args::PodAndContainer, None) => {
+            add_types_with_names(objects, "deployment", Resource::Deployments, options);
+            add_names(objects, Resource::Pods, "", options);
+        }
+        (Args::PodAndContainer, Some(_)) if objects.typed.args.len() > 1 => {}
+        (Args::PodAndContainer, Some(_)) => {
+            objects.containers().iter().for_each(|(container, image)| options.add(container.as_str(), image.as_str()))
+        }
         (Args::Type, None) | (Args::Any, None) => add_types(objects, args, options),
         (Args::Type, Some(_)) => {}
         (Args::Only(resources), None) => {
@@ -174,8 +186,8 @@ pub(super) fn add_flag_values(objects: &Objects<'_>, name: &str, prefix: &str, v
         (_, "to-revision" | "revision") => {
             objects.revisions().iter().for_each(|(number, description)| add(&number.to_string(), description))
         }
-        (_, "containers") => objects.containers().iter().for_each(|(container, image)| add(container, image)),
-        ("create deployment", "image") => objects.images().iter().for_each(|image| add(image, "")),
+        (_, "container" | "containers") => objects.containers().iter().for_each(|(container, image)| add(container, image)),
+        (_, "image") => objects.images().iter().for_each(|image| add(image, "")),
         (_, "selector") => {
             let (earlier, _) = value.rfind(',').map_or(("", value), |at| value.split_at(at + 1));
             objects.labels().iter().for_each(|(key, value)| add(&format!("{earlier}{key}={value}"), ""));

@@ -20,6 +20,8 @@ pub struct Run {
     pub listens_at: Option<SimTime>,
     /// The application needs a lock, which it gets once no older Pod of its Deployment runs.
     pub waits_for_lock: bool,
+    /// When it got that lock.
+    pub locked_at: Option<SimTime>,
     /// The time in which it listens but does not answer.
     pub hangs: Option<Range<SimTime>>,
     /// When it was sent SIGTERM.
@@ -62,6 +64,7 @@ impl Creation {
             // A node that was down starts the container late.
             listens_at: self.listens_at.map(|at| now + at.since(self.runs_at)),
             waits_for_lock: behaviour.needs_lock,
+            locked_at: None,
             hangs: behaviour.hangs.map(|hang| now + hang.after..now + hang.after + hang.lasts.unwrap_or(Duration::MAX)),
             signalled_at: None,
             killed_by: None,
@@ -76,8 +79,12 @@ impl Creation {
 impl Run {
     /// An application that ignores SIGTERM goes on listening.
     pub fn listens(&self, now: SimTime) -> bool {
-        let has_closed = self.signalled_at.is_some() && self.needs_to_stop != Duration::MAX;
+        let has_closed = self.signalled_at.is_some() && !self.ignores_sigterm();
         !self.has_exited && !has_closed && !self.waits_for_lock && self.listens_at.is_some_and(|at| at <= now)
+    }
+
+    pub fn ignores_sigterm(&self) -> bool {
+        self.needs_to_stop == Duration::MAX
     }
 
     pub fn is_hanging(&self, now: SimTime) -> bool {
@@ -94,6 +101,7 @@ impl Run {
     pub(super) fn try_lock(&mut self, context: &Context<'_, '_>) {
         if self.waits_for_lock && context.is_alone {
             (self.waits_for_lock, self.listens_at) = (false, self.listens_at.map(|at| at.max(context.now)));
+            self.locked_at = Some(context.now);
         }
     }
 

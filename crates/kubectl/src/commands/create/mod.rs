@@ -1,6 +1,11 @@
-//! `kubectl create -f -`, `create deployment`, `create namespace` and `create quota`. Models k8s.io/kubectl/pkg/cmd/create.
+//! `kubectl create -f -`, `create deployment`, `create namespace` and `create quota`. `referenced.rs` has the other subcommands.
+//!
+//! Models k8s.io/kubectl/pkg/cmd/create.
+
+pub(super) mod referenced;
 
 use crate::commands::apply::with_last_applied;
+use crate::commands::subcommands;
 use crate::context::Context;
 use crate::dry_run::DryRun;
 use crate::error::CommandError;
@@ -28,8 +33,6 @@ pub(crate) const QUOTA_FLAGS: &[Flag] = &[flag("hard", FlagType::Text)];
 const NOT_MODELLED: &[&str] = &[
     "clusterrole",
     "clusterrolebinding",
-    "cm",
-    "configmap",
     "cronjob",
     "ing",
     "ingress",
@@ -40,10 +43,7 @@ const NOT_MODELLED: &[&str] = &[
     "pc",
     "role",
     "rolebinding",
-    "sa",
-    "secret",
     "service",
-    "serviceaccount",
     "svc",
     "token",
 ];
@@ -51,7 +51,8 @@ const NOT_MODELLED: &[&str] = &[
 /// Runs `kubectl create -f -`. Models `RunCreate`.
 pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
     if let Some(kind) = call.args.first().filter(|kind| NOT_MODELLED.contains(&kind.as_str())) {
-        let error = CommandError::new(format!("kubectl create {kind} is not modelled here; there are: deployment, namespace, quota, -f -"));
+        let modelled: Vec<&str> = subcommands("create").map(|(name, _)| name).collect();
+        let error = CommandError::new(format!("kubectl create {kind} is not modelled here; there are: {}, -f -", modelled.join(", ")));
         return Err(error.hint("write a manifest and apply it"));
     }
     if !call.has("filename") {
@@ -151,7 +152,7 @@ fn only_name(call: &Call) -> Result<&str, CommandError> {
 }
 
 /// Creates the object of a subcommand, or only prints it with `--dry-run=client`. Errors of the server get `error_prefix`.
-fn create_or_print(
+pub(super) fn create_or_print(
     context: &mut Context<'_>,
     call: &Call,
     resource: Resource,
