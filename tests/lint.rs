@@ -44,7 +44,7 @@ fn kinds_that_are_not_modelled_are_skipped_with_a_note() {
     assert_eq!(report.stdout, "deployment.apps/web created\n");
     let note = &report.findings[0];
     assert_eq!((note.severity, note.at.line), (Severity::Note, 2));
-    assert_eq!(note.message, "Ingress has no effect on a rollout.");
+    assert_eq!(note.message, "Ingress is not simulated.");
     let report = lint(INGRESS, &LintOptions::default());
     assert!(!report.is_refused() && report.kubectl.is_empty(), "an Ingress alone is refused: {}", report.kubectl);
 }
@@ -103,11 +103,12 @@ fn any_namespace_exists_unless_a_list_is_given() {
 }
 
 #[test]
-fn fields_without_effect_are_listed() {
-    let report = lint(MANIFEST, &LintOptions::default());
-    let fields: Vec<&str> = report.not_modelled.iter().map(|note| note.field.as_str()).collect();
-    let container = "spec.template.spec.containers[0]";
-    assert_eq!(fields, [format!("{container}.readinessProbe"), format!("{container}.resources")]);
+fn fields_that_are_not_simulated_are_listed() {
+    assert_eq!(lint(MANIFEST, &LintOptions::default()).not_modelled, [], "probes and resources are simulated");
+    let report = lint(&format!("{MANIFEST}        command: [nginx]\n      schedulerName: volcano\n"), &LintOptions::default());
+    let fields: Vec<_> = report.not_modelled.iter().map(|note| (note.field.as_str(), note.remark())).collect();
+    assert_eq!(fields, [("spec.template.spec.containers[0].command", None), ("spec.template.spec.schedulerName", Some("not simulated"))]);
+    assert_eq!(report.findings[1].message, "Stored, but not simulated: other schedulers; the default one places the Pod.");
 }
 
 #[test]

@@ -82,10 +82,10 @@ test("the documentation of a field is shown on hover and by a key", async (t) =>
   assert.deepEqual(page.problems, []);
 });
 
-test("probes have a remark, which stays when the whole text is replaced", async (t) => {
-  const text = VALID.replace("image: a}", "image: a, readinessProbe: {exec: {command: [a]}}}");
+test("a field that is not simulated has a remark, which stays when the whole text is replaced", async (t) => {
+  const text = VALID.replace("spec: {containers", "spec: {schedulerName: volcano, containers");
   const page = await editorWith(t, text);
-  const remark = page.locator(".cm-remark", { hasText: "not run" });
+  const remark = page.locator(".cm-remark", { hasText: "not simulated" });
   await remark.waitFor();
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(text.replace("replicas: 2", "replicas: 4"));

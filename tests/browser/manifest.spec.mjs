@@ -32,13 +32,13 @@ async function scrollTo(page, text) {
   return target;
 }
 
-test("a pasted chart needs one press: it creates the namespace, skips what has no effect, and Space plays", async (t) => {
+test("a pasted chart needs one press: it creates the namespace, skips what is not simulated, and Space plays", async (t) => {
   const page = await pasted(t, CHART);
   await outcome(page, "Takes 45 s. A new image later: 2 min 15 s.");
   const notes = page.locator(".manifest .notes");
-  assert.equal((await notes.locator("summary").innerText()).trim(), "6 notes");
+  assert.equal((await notes.locator("summary").innerText()).trim(), "5 notes");
   await notes.locator("summary").click();
-  const ingress = notes.locator("li", { hasText: "Ingress has no effect on a rollout." });
+  const ingress = notes.locator("li", { hasText: "Ingress is not simulated." });
   assert.match(await ingress.innerText(), /^Line 165 /);
   await ingress.getByRole("button").click();
   assert.match(await page.locator(".cm-content").innerText(), /kind: Ingress/);

@@ -13,9 +13,9 @@ const MAX_REMARKS: usize = 1_000;
 pub(crate) struct Findings {
     /// Errors of kubectl and the API server, in their words. With any, the manifest cannot be applied.
     pub problems: Vec<Note>,
-    /// Short texts beside their lines: fields that have no effect here, and the numbers that percentages resolve to.
+    /// Short texts beside their lines: fields that are not simulated, and the numbers that percentages resolve to.
     pub remarks: Vec<Note>,
-    /// Objects that have no effect here, and warnings.
+    /// Objects that are not simulated, and warnings.
     pub notes: Vec<Note>,
     /// True if the manifest was read from a cluster, with the fields that the API server sets.
     pub is_live: bool,
@@ -53,13 +53,13 @@ pub(crate) fn check(manifest: &str, basis: &Basis, language: Language) -> Findin
     let about_objects = objects.into_iter().map(|found| note(found.at.line, 0, found.message(language)));
     let mut notes: Vec<Note> = report.findings.iter().filter(is_note).map(finding).chain(about_objects).take(MAX_REMARKS).collect();
     notes.sort_by_key(|note| note.line);
-    let without_effect = fields.into_iter().filter_map(|found| {
+    let not_simulated = fields.into_iter().filter_map(|found| {
         let text = language.word(found.remark()?).to_string();
         Some(Note { hint: found.message(language), ..note(found.at.line, found.at.column, text) })
     });
     let limits = if problems.is_empty() { limits(manifest) } else { Vec::new() };
     let limits = limits.iter().map(|limit| note(limit.at.line, limit.at.column, describe(limit, language)));
-    let remarks = without_effect.take(MAX_REMARKS).chain(limits).collect();
+    let remarks = not_simulated.take(MAX_REMARKS).chain(limits).collect();
     Findings { problems, remarks, notes, is_live: !basis.is_live && is_live(manifest) }
 }
 

@@ -1,20 +1,22 @@
-//! Fields that are stored but have no effect in Rollscope, so that the page can point them out.
+//! Fields that are stored but not simulated, so that the page can point them out.
 //!
-//! Leaves out fields whose effect depends on other fields. The code that handles those reports them.
+//! Assumes the detailed kubelet and the scheduler. A forecast says itself what the simple model leaves out beyond these.
 
 use crate::value::{Position, Value};
 
-/// A field in a manifest that has no effect.
+/// A field in a manifest that is not simulated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NotModelled {
-    /// For example `spec.template.spec.containers[0].readinessProbe`.
+    /// For example `spec.template.spec.containers[0].securityContext`.
     pub field_path: String,
     /// Start of the field's key.
     pub position: Position,
     /// The missing feature.
     pub what: &'static str,
-    /// An alternative; empty if there is none.
+    /// An alternative, or what happens instead; empty if there is nothing to add.
     pub instead: &'static str,
+    /// In Kubernetes, the field can change how a rollout goes.
+    pub matters: bool,
 }
 
 /// A row of the tables below.
@@ -22,64 +24,62 @@ struct Entry {
     field: &'static str,
     what: &'static str,
     instead: &'static str,
+    matters: bool,
 }
 
 const fn entry(field: &'static str, what: &'static str, instead: &'static str) -> Entry {
-    Entry { field, what, instead }
+    Entry { field, what, instead, matters: false }
+}
+
+/// A row for a field that can delay or stop a rollout even if everything else is in order.
+const fn weighty(field: &'static str, what: &'static str, instead: &'static str) -> Entry {
+    Entry { field, what, instead, matters: true }
 }
 
 const BECOME_READY: &str = "set the start-up time of the image";
-const END: &str = "set how long the image takes to terminate";
+const DNS: &str = "name resolution (DNS)";
+const PROCESSES: &str = "sharing of processes";
+const PREEMPTION: &str = "priorities and preemption";
+const PROGRAM: &str = "the program in the container";
+const SECURITY: &str = "security settings";
 
-static POD_SPEC: [Entry; 27] = [
-    entry("activeDeadlineSeconds", "a Pod's deadline is not modelled", ""),
-    entry("affinity", "affinity is not modelled; Pods go to any node that is ready", ""),
-    entry("automountServiceAccountToken", "service accounts are not modelled", ""),
-    entry("dnsConfig", "DNS is not modelled", ""),
-    entry("dnsPolicy", "DNS is not modelled", ""),
-    entry("ephemeralContainers", "ephemeral containers are not modelled", ""),
-    entry("hostAliases", "DNS is not modelled", ""),
-    entry("hostIPC", "processes are not modelled", ""),
-    entry("hostNetwork", "networks and host ports are not modelled", ""),
-    entry("hostPID", "processes are not modelled", ""),
-    entry("hostname", "DNS is not modelled", ""),
-    entry("imagePullSecrets", "registries are not modelled", "set which images cannot be pulled under Failures"),
-    entry("initContainers", "init containers are not modelled", BECOME_READY),
-    entry("nodeSelector", "node labels are not modelled; Pods go to any node that is ready", ""),
-    entry("preemptionPolicy", "priorities are not modelled", ""),
-    entry("priority", "priorities are not modelled", ""),
-    entry("priorityClassName", "priorities are not modelled", ""),
-    entry("readinessGates", "readiness gates are not modelled", BECOME_READY),
-    entry("resourceClaims", "devices are not modelled", ""),
-    entry("runtimeClassName", "container runtimes are not modelled", ""),
-    entry("schedulerName", "there is one scheduler", ""),
-    entry("schedulingGates", "scheduling gates are not modelled", ""),
-    entry("securityContext", "security is not modelled", ""),
-    entry("serviceAccountName", "service accounts are not modelled", ""),
-    entry("shareProcessNamespace", "processes are not modelled", ""),
-    entry("topologySpreadConstraints", "topology is not modelled; Pods go to any node that is ready", ""),
-    entry("volumes", "volumes are not modelled", ""),
+static POD_SPEC: [Entry; 20] = [
+    weighty("activeDeadlineSeconds", "a Pod's deadline", ""),
+    entry("automountServiceAccountToken", "tokens of service accounts", ""),
+    entry("dnsConfig", DNS, ""),
+    entry("dnsPolicy", DNS, ""),
+    entry("ephemeralContainers", "ephemeral containers", ""),
+    entry("hostAliases", DNS, ""),
+    entry("hostIPC", PROCESSES, ""),
+    entry("hostNetwork", "the node's network", "the scheduler does count the ports"),
+    entry("hostPID", PROCESSES, ""),
+    entry("hostname", DNS, ""),
+    entry("imagePullSecrets", "access to registries", "set which images cannot be pulled under Failures"),
+    weighty("preemptionPolicy", PREEMPTION, ""),
+    weighty("priority", PREEMPTION, ""),
+    weighty("readinessGates", "readiness gates", "the Pod is ready once its containers are"),
+    weighty("resourceClaims", "claims for devices", ""),
+    weighty("runtimeClassName", "runtime classes", ""),
+    weighty("schedulerName", "other schedulers", "the default one places the Pod"),
+    weighty("schedulingGates", "scheduling gates", "the Pod is scheduled at once"),
+    entry("securityContext", SECURITY, ""),
+    entry("shareProcessNamespace", PROCESSES, ""),
 ];
 
-static CONTAINER: [Entry; 15] = [
-    entry("args", "programs do not run", BECOME_READY),
-    entry("command", "programs do not run", BECOME_READY),
-    entry("env", "programs do not run; a change still makes a new ReplicaSet", ""),
-    entry("envFrom", "programs do not run; a change of what it names rolls out nothing, as in a cluster", ""),
-    entry("lifecycle", "hooks are not modelled", END),
-    entry("livenessProbe", "livenessProbe is not modelled", "set when containers crash under Failures"),
-    entry("ports", "networks are not modelled", ""),
-    entry("readinessProbe", "readinessProbe is not modelled", BECOME_READY),
-    entry("resizePolicy", "resizing is not modelled", ""),
-    entry("resources", "nodes have room for any Pod; only a ResourceQuota counts resources", ""),
-    entry("securityContext", "security is not modelled", ""),
-    entry("startupProbe", "startupProbe is not modelled", BECOME_READY),
-    entry("volumeDevices", "volumes are not modelled", ""),
-    entry("volumeMounts", "volumes are not modelled", ""),
-    entry("workingDir", "programs do not run", ""),
+static CONTAINER: [Entry; 6] = [
+    entry("args", PROGRAM, BECOME_READY),
+    entry("command", PROGRAM, BECOME_READY),
+    entry("resizePolicy", "resizing in place", ""),
+    weighty("restartPolicyRules", "rules for restarts", ""),
+    entry("securityContext", SECURITY, ""),
+    entry("workingDir", PROGRAM, ""),
 ];
 
-/// Returns the fields of an object that have no effect, in text order.
+/// The members of a volume that are simulated, or that can never keep a Pod waiting.
+const KNOWN_IN_VOLUME: [&str; 7] = ["name", "configMap", "downwardAPI", "emptyDir", "persistentVolumeClaim", "projected", "secret"];
+const OTHER_VOLUME: Entry = weighty("", "this kind of volume", "it is mounted at once");
+
+/// Returns the fields of an object that are not simulated, in text order.
 ///
 /// Expects the object as written, before defaulting, so that only the user's own fields are reported.
 pub fn find(object: &Value) -> Vec<NotModelled> {
@@ -91,8 +91,15 @@ pub fn find(object: &Value) -> Vec<NotModelled> {
     let Some(spec) = spec else { return Vec::new() };
     let mut found = Vec::new();
     find_fields(&POD_SPEC, spec, path, &mut found);
-    for (i, container) in spec.get("containers").map(Value::items).unwrap_or_default().iter().enumerate() {
-        find_fields(&CONTAINER, container, &format!("{path}.containers[{i}]"), &mut found);
+    for list in ["initContainers", "containers"] {
+        for (i, container) in spec.list(list).iter().enumerate() {
+            find_fields(&CONTAINER, container, &format!("{path}.{list}[{i}]"), &mut found);
+        }
+    }
+    for (i, volume) in spec.list("volumes").iter().enumerate() {
+        let sources =
+            volume.as_map().into_iter().flatten().filter(|(key, source)| !KNOWN_IN_VOLUME.contains(&key.as_str()) && is_set(source));
+        found.extend(sources.map(|(key, source)| OTHER_VOLUME.at(format!("{path}.volumes[{i}].{key}"), source)));
     }
     found.sort_by_key(|field| field.position);
     found
@@ -100,9 +107,15 @@ pub fn find(object: &Value) -> Vec<NotModelled> {
 
 fn find_fields(table: &[Entry], value: &Value, path: &str, found: &mut Vec<NotModelled>) {
     for entry in table {
-        let Some(member) = value.get(entry.field).filter(|member| is_set(member)) else { continue };
-        let field_path = format!("{path}.{}", entry.field);
-        found.push(NotModelled { field_path, position: member.key_at, what: entry.what, instead: entry.instead });
+        let is_default = |member: &Value| entry.field == "schedulerName" && member.as_str() == Some("default-scheduler");
+        let member = value.get(entry.field).filter(|member| is_set(member) && !is_default(member));
+        found.extend(member.map(|member| entry.at(format!("{path}.{}", entry.field), member)));
+    }
+}
+
+impl Entry {
+    fn at(&self, field_path: String, member: &Value) -> NotModelled {
+        NotModelled { field_path, position: member.key_at, what: self.what, instead: self.instead, matters: self.matters }
     }
 }
 
@@ -110,7 +123,7 @@ fn find_fields(table: &[Entry], value: &Value, path: &str, found: &mut Vec<NotMo
 fn is_set(member: &Value) -> bool {
     let empty_map = member.as_map().is_some_and(|members| members.is_empty());
     let empty_list = matches!(&member.data, crate::value::Data::List(items) if items.is_empty());
-    !member.is_null() && !empty_map && !empty_list
+    !member.is_null() && !empty_map && !empty_list && member.as_str() != Some("")
 }
 
 #[cfg(test)]
@@ -119,15 +132,21 @@ mod tests {
     use crate::yaml::parse_documents;
 
     #[test]
-    fn probes_and_volumes_are_reported() {
-        let text = "kind: Deployment\nspec:\n  template:\n    spec:\n      containers:\n      - name: a\n        readinessProbe: {exec: {}}\n        \
-                    env: []\n      volumes: [{name: v}]\n";
-        let document = parse_documents(text).pop().expect("one document").expect("valid YAML");
+    fn only_what_is_not_simulated_is_reported() {
+        let text = [
+            "kind: Pod\nspec:",
+            "  schedulerName: default-scheduler",
+            "  runtimeClassName: ''",
+            "  readinessGates: [{conditionType: a}]",
+            "  initContainers: [{command: [a], args: []}]",
+            "  containers: [{readinessProbe: {exec: {}}, resources: {limits: {cpu: 1}}}]",
+            "  volumes: [{name: a, secret: {secretName: a}}, {name: b, nfs: {path: /}}]",
+        ];
+        let document = parse_documents(&text.join("\n")).pop().expect("one document").expect("valid YAML");
         let found = find(&document.value);
-        let paths: Vec<&str> = found.iter().map(|field| field.field_path.as_str()).collect();
-        assert_eq!(paths, ["spec.template.spec.containers[0].readinessProbe", "spec.template.spec.volumes"]);
-        assert_eq!(found[0].position, Position { line: 7, column: 9 });
-        assert_eq!((found[0].what, found[0].instead), ("readinessProbe is not modelled", BECOME_READY));
+        let paths: Vec<(&str, bool)> = found.iter().map(|field| (field.field_path.as_str(), field.matters)).collect();
+        assert_eq!(paths, [("spec.readinessGates", true), ("spec.initContainers[0].command", false), ("spec.volumes[1].nfs", true)]);
+        assert_eq!(found[0].position, Position { line: 5, column: 3 });
     }
 
     #[test]

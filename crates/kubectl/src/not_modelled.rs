@@ -8,7 +8,7 @@ use rollscope_api::not_modelled;
 use rollscope_api::value::{Position, Value};
 use rollscope_words::{Language, key};
 
-/// An object or a field that has no effect in Rollscope.
+/// An object or a field that Rollscope does not simulate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NotModelled {
     /// The path of the field. Empty for a whole object.
@@ -20,6 +20,7 @@ pub struct NotModelled {
     pub kind: String,
     reason: &'static str,
     detail: &'static str,
+    matters: bool,
 }
 
 impl NotModelled {
@@ -28,8 +29,8 @@ impl NotModelled {
         let (reason, detail) = (language.word(self.reason), language.word(self.detail));
         match self.detail {
             _ if !self.kind.is_empty() => language.say(self.reason, &[&self.kind]),
-            "" => language.say("Stored. No effect here: {}.", &[&reason]),
-            _ => language.say("Stored. No effect here: {}; {}.", &[&reason, &detail]),
+            "" => language.say("Stored, but not simulated: {}.", &[&reason]),
+            _ => language.say("Stored, but not simulated: {}; {}.", &[&reason, &detail]),
         }
     }
 
@@ -40,30 +41,20 @@ impl NotModelled {
 
     /// Returns a short remark about a field that can change a rollout in Kubernetes. `None` for all others.
     pub fn remark(&self) -> Option<&'static str> {
-        match self.field.rsplit('.').next()? {
-            "initContainers" | "lifecycle" | "livenessProbe" | "readinessProbe" | "startupProbe" => Some(key("not run")),
-            "activeDeadlineSeconds"
-            | "affinity"
-            | "nodeSelector"
-            | "priorityClassName"
-            | "readinessGates"
-            | "schedulingGates"
-            | "topologySpreadConstraints" => Some(key("not simulated")),
-            _ => None,
-        }
+        self.matters.then_some(key("not simulated"))
     }
 }
 
-const NO_EFFECT: &str = key("{} has no effect on a rollout.");
 const OTHER_PODS: &str = key("{} is left out: only the Pods of Deployments and ReplicaSets are simulated.");
 
-/// Returns why an object of this kind has no effect.
+/// Returns the note about a kind that is not simulated.
 pub(crate) fn reason(kind: &str) -> &'static str {
     match kind {
         "CronJob" | "DaemonSet" | "Job" | "ReplicationController" | "StatefulSet" => OTHER_PODS,
-        "HorizontalPodAutoscaler" => key("{} does not scale here. Use kubectl scale."),
-        "PodDisruptionBudget" => key("{} limits evictions, not rollouts. It is left out."),
-        _ => NO_EFFECT,
+        "HorizontalPodAutoscaler" => key("{} is stored, but its scaling is not simulated. Use kubectl scale."),
+        "PodDisruptionBudget" => key("{} is not simulated. It limits evictions, not rollouts."),
+        "Service" => key("{} is stored, but its endpoints and traffic are not simulated."),
+        _ => key("{} is not simulated."),
     }
 }
 
@@ -72,7 +63,7 @@ pub fn kind_left_out(object: &Value) -> Option<NotModelled> {
     let (kind, api_version) = type_meta(object);
     let (kind, reason) = match kinds::look_up(api_version, kind) {
         Lookup::NotModelled(kind) => (kind, reason(kind)),
-        Lookup::Custom => (kind, key("{} is a custom resource. It has no effect here.")),
+        Lookup::Custom => (kind, key("{} is a custom resource, which is not simulated.")),
         Lookup::Modelled | Lookup::Unknown => return None,
     };
     let group = api_version.split_once('/').map(|(group, _)| format!(".{group}")).unwrap_or_default();
@@ -80,10 +71,10 @@ pub fn kind_left_out(object: &Value) -> Option<NotModelled> {
     Some(NotModelled { left_out: Some(name), ..about_object(object, kind, reason) })
 }
 
-/// Returns the parts of an object that are stored without effect, in the order of the manifest.
-pub fn stored_without_effect(object: &Value) -> Vec<NotModelled> {
+/// Returns the parts of an object that are stored but not simulated, in the order of the manifest.
+pub fn only_stored(object: &Value) -> Vec<NotModelled> {
     let (kind, _) = type_meta(object);
-    if matches!(kind, "ConfigMap" | "HorizontalPodAutoscaler" | "Service") {
+    if matches!(kind, "HorizontalPodAutoscaler" | "Service") {
         return vec![about_object(object, kind, reason(kind))];
     }
     let note = |found: not_modelled::NotModelled| NotModelled {
@@ -93,12 +84,21 @@ pub fn stored_without_effect(object: &Value) -> Vec<NotModelled> {
         kind: String::new(),
         reason: found.what,
         detail: found.instead,
+        matters: found.matters,
     };
     not_modelled::find(object).into_iter().map(note).collect()
 }
 
 fn about_object(object: &Value, kind: &str, reason: &'static str) -> NotModelled {
-    NotModelled { field: String::new(), at: kind_position(object), left_out: None, kind: kind.to_string(), reason, detail: "" }
+    NotModelled {
+        field: String::new(),
+        at: kind_position(object),
+        left_out: None,
+        kind: kind.to_string(),
+        reason,
+        detail: "",
+        matters: false,
+    }
 }
 
 fn kind_position(object: &Value) -> Position {

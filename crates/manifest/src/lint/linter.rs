@@ -154,7 +154,7 @@ impl Linter {
             self.refuse(Stage::Kubectl, message, at, Some(Hint::new("`kubectl apply` finds an object by `metadata.name`", &[])));
         }
         self.send(resource, object, is_sent);
-        not_modelled::stored_without_effect(object).into_iter().for_each(|note| self.add_note(note));
+        not_modelled::only_stored(object).into_iter().for_each(|note| self.add_note(note));
     }
 
     /// Points out objects that Helm would not create, although its templates contain them.
