@@ -1,11 +1,14 @@
 //! Generates random scenarios of edits, failures and read-only commands.
 //!
-//! Each seed has a theme, which decides how quickly edits follow each other and how often something fails.
+//! Each seed has a theme, which decides how quickly edits follow each other and how often something fails. `scheduling.rs` generates
+//! another kind of scenario.
 
 mod edits;
 mod failures;
 mod manifests;
+mod needs;
 mod reads;
+pub(crate) mod scheduling;
 
 use rollscope_cluster::random::Random;
 use std::collections::BTreeSet;
@@ -71,13 +74,17 @@ pub(crate) fn generate(seed: u64) -> Generated {
     for _ in 0..3 {
         g.read();
     }
-    let name = format!("differential-{seed}");
-    let until = g.milliseconds / 1000 + 5 + g.random.below(40);
-    let head = format!("scenario: v1\nname: {name}\nabout: \"Drawn from seed {seed}.\"\ncluster:\n  nodes: {nodes}\n{images}steps:\n");
-    Generated { name, text: format!("{head}{}until: {until}s\n", g.steps), traits: g.traits }
+    g.finish(format!("differential-{seed}"), seed, &format!("  nodes: {nodes}\n{images}"))
 }
 
 impl Generator {
+    /// Writes the scenario file. `cluster` holds the indented lines of that key.
+    fn finish(mut self, name: String, seed: u64, cluster: &str) -> Generated {
+        let until = self.milliseconds / 1000 + 5 + self.random.below(40);
+        let head = format!("scenario: v1\nname: {name}\nabout: \"Drawn from seed {seed}.\"\ncluster:\n{cluster}steps:\n");
+        Generated { name, text: format!("{head}{}until: {until}s\n", self.steps), traits: self.traits }
+    }
+
     fn pick(&mut self, from: &[&'static str]) -> &'static str {
         from[self.random.below(from.len() as u64) as usize]
     }

@@ -1,11 +1,11 @@
 //! Plays random scenarios in this engine and in the oracle, a program made of Kubernetes' own code, and compares their traces.
 //!
-//! `differential --oracle PATH [--count N] [--first-seed S] [--keep FOLDER]` exits with 1 if any trace differs. It keeps these
-//! scenarios with the oracle's traces, so that they can become tests. CI does not run it, because it has no oracle.
+//! `differential --oracle PATH [--kind rollouts|scheduling] [--count N] [--first-seed S] [--keep FOLDER]` exits with 1 if any trace differs.
+//! It keeps these scenarios with the oracle's traces, so that they can become tests. CI does not run it, because it has no oracle.
 
 mod generator;
 
-use generator::{CROWDED, Generated, generate};
+use generator::{CROWDED, Generated, generate, scheduling};
 use rollscope_conformance::{Report, compare_trace};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -14,6 +14,7 @@ use std::process::{Command, ExitCode};
 
 struct Options {
     oracle: PathBuf,
+    generate: fn(u64) -> Generated,
     count: u64,
     first_seed: u64,
     keep: PathBuf,
@@ -21,17 +22,20 @@ struct Options {
 
 fn options() -> Result<Options, String> {
     let mut options =
-        Options { oracle: PathBuf::new(), count: 20, first_seed: 1, keep: std::env::temp_dir().join("rollscope-differences") };
+        Options { oracle: PathBuf::new(), generate, count: 20, first_seed: 1, keep: std::env::temp_dir().join("rollscope-differences") };
     let mut arguments = std::env::args().skip(1);
     while let Some(name) = arguments.next() {
         let value = arguments.next().ok_or_else(|| format!("{name} needs a value"))?;
         let number = || value.parse::<u64>().map_err(|_| format!("{name} needs a number, not {value:?}"));
         match name.as_str() {
             "--oracle" => options.oracle = value.into(),
+            "--kind" if value == "rollouts" => options.generate = generate,
+            "--kind" if value == "scheduling" => options.generate = scheduling::generate,
+            "--kind" => return Err(format!("--kind needs rollouts or scheduling, not {value:?}")),
             "--count" => options.count = number()?,
             "--first-seed" => options.first_seed = number()?,
             "--keep" => options.keep = value.into(),
-            _ => return Err(format!("unknown option {name}: use --oracle PATH, --count N, --first-seed S and --keep FOLDER")),
+            _ => return Err(format!("unknown option {name}: use --oracle PATH, --kind KIND, --count N, --first-seed S and --keep FOLDER")),
         }
     }
     if options.oracle.as_os_str().is_empty() {
@@ -86,7 +90,7 @@ fn run(options: &Options) -> Result<bool, String> {
     let mut traits: BTreeMap<&str, u64> = BTreeMap::new();
     let mut agreeing = 0;
     for seed in options.first_seed..options.first_seed + options.count {
-        let mut generated = generate(seed);
+        let mut generated = (options.generate)(seed);
         let report = compare(options, &mut generated)?;
         generated.traits.iter().for_each(|name| *traits.entry(name).or_insert(0) += 1);
         agreeing += u64::from(report.agrees());

@@ -13,6 +13,9 @@ pub(crate) struct Differential {
     /// Path of the oracle's executable
     #[arg(long)]
     oracle: PathBuf,
+    /// Whether the scenarios are about rollouts or about the scheduler
+    #[arg(long, default_value = "rollouts", value_parser = ["rollouts", "scheduling"])]
+    kind: String,
     /// Number of scenarios
     #[arg(long, default_value_t = 20)]
     count: u64,
@@ -39,7 +42,7 @@ pub(crate) fn differential(project: &Project, options: &Differential) -> Result<
     let oracle = std::path::absolute(&options.oracle)?;
     let mut cargo = command::cargo(project);
     cargo.args(["test", "--release", "--package", "rollscope-tests", "--test", "differential", "--", "--oracle"]).arg(oracle);
-    cargo.args(["--count", &options.count.to_string(), "--first-seed", &options.first_seed.to_string()]);
+    cargo.args(["--kind", &options.kind, "--count", &options.count.to_string(), "--first-seed", &options.first_seed.to_string()]);
     command::run(&mut cargo)
 }
 
