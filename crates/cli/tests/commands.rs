@@ -80,7 +80,7 @@ fn run_takes_a_file_standard_input_or_a_link() {
         assert_has(&folder.run(&format!("run {link}"), 0).out, "ScalingReplicaSet");
     }
     assert_has(&folder.pipe(&SCENARIO.replace("deployment/web", "deployment/other"), "run -", 0).out, "NotFound");
-    assert_has(&folder.run("run web.yaml", 2).err, "web.yaml:1:1: unknown key");
+    assert_has(&folder.pipe("colour: red\n", "run -", 2).err, "-:1:1: unknown key");
     assert_has(&folder.run(&format!("run {}", &LINKS[..40]), 2).err, "cut off");
 }
 

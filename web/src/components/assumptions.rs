@@ -75,10 +75,10 @@ fn list(basis: &Basis, choose: &Callback<AssumptionsAction>) -> Html {
     let other = |alternative: &Alternative| button(&alternative.label, AssumptionsAction::Assume(alternative.clone()));
     let row = |assumption: &Assumption| {
         html! {
-            <li role="group" aria-label={assumption.text.clone()}>
+            <li>
                 <p>{ &assumption.text }</p>
                 if !assumption.alternatives.is_empty() {
-                    <div><span>{ t("What if:") }</span>{ for assumption.alternatives.iter().map(other) }</div>
+                    <div role="group" aria-label={assumption.text.clone()}><span>{ t("What if:") }</span>{ for assumption.alternatives.iter().map(other) }</div>
                 }
             </li>
         }
