@@ -123,7 +123,7 @@ fn missing_secret_blocks_the_container_until_it_is_created() {
 }
 
 #[test]
-fn volume_held_by_the_old_pod_is_only_released_by_recreate() {
+fn volume_held_by_the_old_pod_is_released_by_recreate() {
     let mut experiment = played("volume-held");
     let (new, old) = new_and_old_pods(&mut experiment, 60);
     assert!(!new[0].node_name.is_empty() && new[0].node_name != old[0].node_name);

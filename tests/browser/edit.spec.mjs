@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { DESKTOP, PHONE, axe, openPage, readSaved, setUp, showPanel } from "./harness.mjs";
+import { DESKTOP, PHONE, SIMPLE_EXPERIMENT, axe, openPage, readSaved, setUp, showPanel } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const EDIT = "kubectl edit deployment/nginx-deployment";
@@ -186,7 +186,8 @@ test("a rejected edit stays open with the reason, and survives a reload", async 
 });
 
 test("an edit in the past begins a branch, and commands pasted after it run after it", async (t) => {
-  const page = await applied(t);
+  // Its Pods need some seconds, so that 0:02 is in the past.
+  const page = await applied(t, { ...DESKTOP, saved: SIMPLE_EXPERIMENT });
   await run(page, "kubectl scale deployment/nginx-deployment --replicas=6");
   await leave(page);
   await toEnd(page, "6");

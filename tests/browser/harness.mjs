@@ -46,7 +46,9 @@ export const PHONE = WINDOWS["390x844"];
 const PANELS = ["failures", "kubectl", "why", "events", "manifest"];
 const source = (name) => readFileSync(join(root, "web/src", name), "utf8");
 /** A new experiment in which the typing mistake of the documentation, nginx:1.91, cannot be pulled. */
-const EMPTY_EXPERIMENT = savedExperiment({ scenario: withMistake(source("first.json")), seconds: 0, draft: source("first.yaml") });
+const EMPTY_EXPERIMENT = emptyExperiment({});
+/** The same with the simple kubelet, and nodes without capacity. */
+export const SIMPLE_EXPERIMENT = emptyExperiment({ nodes: 3, kubelet: undefined, initContainers: undefined });
 
 let sharedSite;
 
@@ -189,10 +191,10 @@ function openPanels(panels) {
   localStorage.setItem("rollscope.settings", JSON.stringify({ panels, has_played: true, has_applied: true }));
 }
 
-function withMistake(scenario) {
-  const experiment = JSON.parse(scenario);
-  experiment.cluster.images["nginx:1.91"] = { pull: "fails" };
-  return JSON.stringify(experiment);
+function emptyExperiment(settings) {
+  const scenario = JSON.parse(source("first.json"));
+  Object.assign(scenario.cluster, settings).images["nginx:1.91"] = { pull: "fails" };
+  return savedExperiment({ scenario: JSON.stringify(scenario), seconds: 0, draft: source("first.yaml") });
 }
 
 /** Returns the text of a saved experiment with one branch, which was left at this second. */

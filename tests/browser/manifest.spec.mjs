@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
-import { PHONE, axe, moveToEnd, openPage, screenshot, setUp } from "./harness.mjs";
+import { PHONE, SIMPLE_EXPERIMENT, axe, moveToEnd, openPage, screenshot, setUp } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const CHART = readFileSync(new URL("../manifests/checkout.yaml", import.meta.url), "utf8");
@@ -34,7 +34,7 @@ async function scrollTo(page, text) {
 
 test("a pasted chart needs one press: it creates the namespace, skips what is not simulated, and Space plays", async (t) => {
   const page = await pasted(t, CHART);
-  await outcome(page, "Takes 45 s. A new image later: 2 min 15 s.");
+  await outcome(page, "Takes 49 s. A new image later: 2 min 27 s.");
   const notes = page.locator(".manifest .notes");
   assert.equal((await notes.locator("summary").innerText()).trim(), "5 notes");
   await notes.locator("summary").click();
@@ -54,7 +54,7 @@ test("a pasted chart needs one press: it creates the namespace, skips what is no
 });
 
 test("the start-up time of an image can be changed by keyboard, which changes the forecast", async (t) => {
-  const page = await pasted(t, CHART);
+  const page = await pasted(t, CHART, { saved: SIMPLE_EXPERIMENT });
   await outcome(page, "Takes 45 s.");
   await scrollTo(page, "ready after 45 s");
   const row = page.locator(".image-start", { hasText: "from the readiness probe" });

@@ -29,15 +29,19 @@ spec:
 `;
 
 /** A scenario with six Pods of `web`, which are available at 0:20, and further steps. */
-const scenarioWith = (steps = [], until = 20) =>
+const scenarioWith = (steps = [], until = 20, cluster = { nodes: 3, seed: 7 }) =>
   JSON.stringify({
     scenario: "v1",
     name: "panels",
     about: "Six Pods.",
-    cluster: { nodes: 3, seed: 7 },
+    cluster,
     steps: [{ at: "0s", apply: MANIFEST }, ...steps],
     until: `${until}s`,
   });
+
+/** The same six Pods with the detailed kubelet, on nodes with capacity. */
+const DETAILED = scenarioWith([], 20, { kubelet: "detailed", nodes: [{ count: 3, cpu: "4", memory: "16Gi" }], seed: 7 });
+const NEED_DETAILS = ["failure-hangs", "failure-out-of-memory", "failure-no-room", "failure-secret"];
 
 /** Opens the page with a scenario that was left at this second. */
 const openWith = (t, scenario, seconds, size = DESKTOP) =>
@@ -61,12 +65,12 @@ async function run(page, command) {
 }
 
 test("arrow keys lead to all failures, and each describes itself", async (t) => {
-  const page = await openWith(t, scenarioWith(), 20);
+  const page = await openWith(t, DETAILED, 20);
   assert.match(await effect(page).innerText(), /^Choose a failure/);
   assert.equal(await page.locator(".failure-name[tabindex='0']").count(), 1, "the names are one stop for Tab");
   await page.locator("#failure-pull").focus();
   const texts = new Set();
-  for (const steps of [3, 2, 3, 1]) {
+  for (const steps of [5, 3, 3, 2]) {
     for (let step = 0; step <= steps; step += 1) {
       texts.add(await consequence(page));
       if (step < steps) await page.keyboard.press("ArrowRight");
@@ -74,7 +78,7 @@ test("arrow keys lead to all failures, and each describes itself", async (t) => 
     for (let step = 0; step < steps; step += 1) await page.keyboard.press("ArrowLeft");
     await page.keyboard.press("ArrowDown");
   }
-  assert.equal(texts.size, 13);
+  assert.equal(texts.size, 17);
   assert.equal(await clock(page), "0:20", "the arrow keys do not move in time");
 });
 
@@ -82,11 +86,11 @@ test("each failure can be injected by keyboard, and aiming it changes nothing", 
   const first = await openWith(t, scenarioWith(), 20);
   await first.locator(".failure-name").first().waitFor();
   const ids = await first.locator(".failure-name").evaluateAll((buttons) => buttons.map((button) => button.id));
-  assert.equal(ids.length, 13);
+  assert.equal(ids.length, 17);
   await first.close();
   for (const id of ids) {
     await t.test(id, async (t) => {
-      const page = await openWith(t, scenarioWith(), 20);
+      const page = await openWith(t, NEED_DETAILS.includes(id) ? DETAILED : scenarioWith(), 20);
       await page.locator(`#${id}`).focus();
       const before = [await available(page), await page.getByRole("log").innerText(), await page.locator(".active-failures li").count()];
       await page.keyboard.press("Enter");
@@ -110,6 +114,40 @@ test("each failure can be injected by keyboard, and aiming it changes nothing", 
     });
   }
 });
+
+test("a failure that the simple model cannot show says why, and cannot be injected", async (t) => {
+  const page = await openWith(t, scenarioWith(), 20);
+  for (const id of NEED_DETAILS) {
+    await page.locator(`#${id}`).click();
+    assert.match(await effect(page).innerText(), id === "failure-no-room" ? /have no capacity/ : /has the simple kubelet/);
+    assert.equal(await page.locator("#inject").count(), 0);
+  }
+});
+
+test("without a readiness probe, the preview says that Pods that never answer are Ready", async (t) => {
+  const page = await openWith(t, DETAILED, 20);
+  await page.locator("#failure-never-ready").click();
+  assert.match(await consequence(page), /It never answers\. Without a readiness probe, it is Ready anyway\./);
+  await page.locator("#inject").click();
+  await moveToEnd(page);
+  assert.match(await page.locator(".next-line").innerText(), /Complete after/);
+  assert.match(await page.locator(".active-failures").innerText(), /web:2 never answers/);
+});
+
+for (const id of ["failure-secret", "failure-no-room"]) {
+  test(`${id} stops a rollout, which completes once it is lifted`, async (t) => {
+    const page = await openWith(t, DETAILED, 20);
+    await page.locator(`#${id}`).click();
+    assert.match(await consequence(page), /It hits 3 Pods; available falls from 6 to 5\. The rollout does not complete\./);
+    await page.locator("#inject").click();
+    await moveToEnd(page);
+    assert.equal(await available(page), 5);
+    await page.locator(".active-failures .btn").click();
+    await moveToEnd(page);
+    assert.equal(await available(page), 6);
+    assert.deepEqual(page.problems, []);
+  });
+}
 
 test("aiming a failure marks the Pods that it would hit", async (t) => {
   const page = await openWith(t, scenarioWith(), 20);
@@ -229,7 +267,7 @@ test("the Why panel shows what a rollout is waiting for, and until when", async 
   await why.getByText(/Without progress until \d+:\d\d/).waitFor();
   await page.keyboard.press("End");
   assert.match(await why.locator(".why-head").innerText(), /^The progress deadline has passed/);
-  assert.match(await why.innerText(), /does not roll back by itself: kubectl rollout undo deployment\/web/);
+  await why.getByText(/does not roll back by itself: kubectl rollout undo deployment\/web/).waitFor();
 });
 
 test("the sum opens on request and stays open while time goes on", async (t) => {

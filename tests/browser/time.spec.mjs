@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { DESKTOP, PHONE, WINDOWS, axe, openPage, setUp, stuckExperiment } from "./harness.mjs";
+import { DESKTOP, PHONE, SIMPLE_EXPERIMENT, WINDOWS, axe, openPage, setUp, stuckExperiment } from "./harness.mjs";
 
 const site = setUp({ before, after });
 
@@ -194,7 +194,8 @@ test("keys move from event to event, R plays again, and Play explains why nothin
 });
 
 test("a command in the past begins a branch, and the menu switches between branches", async (t) => {
-  const page = await applied(t);
+  // With the detailed kubelet, Pods without a probe are Ready at 0:01, which leaves no past to go back to.
+  const page = await applied(t, { ...DESKTOP, saved: SIMPLE_EXPERIMENT });
   await page.keyboard.press("End");
   await page.waitForTimeout(100);
   await run(page, "kubectl scale deployment/nginx-deployment --replicas=5");

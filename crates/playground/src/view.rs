@@ -31,7 +31,7 @@ pub use node_detail::NodeDetail;
 pub use objects::{ObjectView, object_yaml, objects};
 pub use placement::{PlacementView, RefusedNodes, SCORE_PARTS, ScoredNodes};
 pub use rollscope_cluster::cluster::ClusterConfig;
-pub use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
+pub use rollscope_cluster::kubelet::{Delay, Exit, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};
 pub use room::{Amounts, NodeRoom, Owner, RoomView, amount_text};

@@ -5,7 +5,7 @@ use crate::words::{language, t, tf};
 use rollscope_playground::failures::Injection;
 use rollscope_playground::images::ImageSource;
 use rollscope_playground::manifest::{Deployed, Manifest, ManifestObject, ProbeKind};
-use rollscope_playground::view::{Delay, DeploymentView, ImageBehaviour, duration, snapshot, version};
+use rollscope_playground::view::{Delay, DeploymentView, Exit, ImageBehaviour, duration, snapshot, version};
 use rollscope_playground::what_if::{Outcome, Trial};
 use serde::Serialize;
 use std::time::Duration;
@@ -161,7 +161,9 @@ pub(super) fn describe(behaviour: &ImageBehaviour) -> String {
     let (from, to) = range(behaviour);
     match behaviour {
         ImageBehaviour { pull_fails: true, .. } => t("cannot be pulled").to_string(),
+        ImageBehaviour { crash: Some(after), exit: Exit::OutOfMemory, .. } => tf("out of memory after {}", &[&text(*after)]),
         ImageBehaviour { crash: Some(after), .. } => tf("crashes after {}", &[&text(*after)]),
+        ImageBehaviour { hangs: Some(hang), .. } => tf("hangs after {}", &[&text(hang.after)]),
         ImageBehaviour { ready: None, .. } => t("never ready").to_string(),
         _ if from == to => tf("ready after {}", &[&text(Duration::from_secs_f64(to))]),
         _ if to < 60.0 => tf("ready after {} to {}", &[&from.round(), &text(Duration::from_secs_f64(to))]),
