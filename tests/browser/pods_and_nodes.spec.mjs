@@ -95,9 +95,9 @@ const hundredNodes = {
 
 test("a Pod whose volume is held has a state of its own, with a glyph in the legend", async (t) => {
   const page = await open(t, sharedClaim(3));
-  assert.equal(await text(page.locator('.legend [data-state="blocked"]')), "2 waits for config or volume");
+  assert.equal(await text(page.locator('.legend [data-state="blocked"]')), "2 waiting for config or volume");
   assert.equal(await page.locator("#g-blocked path").count(), 2);
-  assert.match(await text(await openPod(page, "blocked")), /STATUS ContainerCreating.*Multi-Attach error/);
+  assert.match(await text((await openPod(page, "blocked")).locator(".obstacle")), /^0:00 FailedAttachVolume: Multi-Attach error/);
   await assertSound(page, "pods-blocked");
 });
 
@@ -127,6 +127,17 @@ test("a Pod's card has a row for each container, and its history as a table", as
   assert.equal(await web.locator(".life i").count(), history.length);
   await card.locator(".containers").evaluate((section) => section.scrollIntoView());
   await assertSound(page, "pods-containers");
+});
+
+test("the card of a deleted Pod shows its preStop hook and its signal, and no failure", async (t) => {
+  const steps = [deployment({ container: { lifecycle: { preStop: { sleep: { seconds: 5 } } } } }), { at: "10s", run: "kubectl scale deployment web --replicas=0" }];
+  const page = await open(t, { cluster: { images: { "web:1": { terminate: "20s" } } }, steps, seconds: 25 });
+  const card = await openPod(page, "terminating");
+  await card.getByText("History of web").click();
+  assert.deepEqual((await rows(card.locator(".history tbody"))).slice(-2), ["0:10 The Pod is deleted.", "0:15–0:25 Gets SIGTERM."]);
+  assert.equal(await card.locator(".is-failure, .bad").count(), 0);
+  await card.locator(".containers").evaluate((section) => section.scrollIntoView());
+  await assertSound(page, "pods-deleted");
 });
 
 test("a Pod's card explains its placement among 100 nodes in a few rows", async (t) => {
@@ -168,7 +179,7 @@ test("by node, blocks add up to the requests, and waiting Pods have the schedule
   assert.deepEqual(widths.slice(1, -1).map((width) => ((4 * width) / widths[0]).toFixed(1)), ["0.5", "1.0", "1.0", "1.0"]);
   assert.match(await text(page.getByRole("region", { name: "node-4" })), /tainted gpu=yes:NoSchedule/);
   assert.equal(
-    await text(page.locator(".unplaced .refusal")),
+    await text(page.locator(".why-unplaced")),
     "0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu. A Pod requests 1 CPU; nodes that lack it have at most 0.5 CPU free.",
   );
   await assertSound(page, "nodes-room");

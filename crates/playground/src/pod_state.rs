@@ -51,7 +51,7 @@ impl PodState {
             PodState::Ready => language.word("ready"),
             PodState::Starting => language.word("starting"),
             PodState::Pending => language.word("pending"),
-            PodState::Blocked => language.word("waits for config or volume"),
+            PodState::Blocked => language.word("waiting for config or volume"),
             PodState::CrashLoop => language.word("crash loop"),
             PodState::PullFails => language.word("image pull fails"),
             PodState::Unknown => language.word("unknown, node lost"),

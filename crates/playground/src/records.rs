@@ -15,6 +15,9 @@ use rollscope_cluster::object::Object;
 use rollscope_cluster::time::SimTime;
 use serde::{Deserialize, Serialize};
 
+/// The reasons of Events about a volume that a Pod waits for. Its status does not show that.
+pub(crate) const VOLUME_WARNINGS: [&str; 2] = ["FailedMount", "FailedAttachVolume"];
+
 /// A place in the history of a branch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 pub struct Moment {
@@ -68,8 +71,7 @@ impl Record {
     /// Returns whether `next_event` and `previous_event` stop here. They skip most Events of the API, because there are too many.
     pub(crate) fn is_stop(&self) -> bool {
         match self.kind {
-            // The status of a Pod does not show that it waits for a volume.
-            RecordKind::Event { reason, count, .. } => count == 1 && matches!(reason, "FailedMount" | "FailedAttachVolume"),
+            RecordKind::Event { reason, count, .. } => count == 1 && VOLUME_WARNINGS.contains(&reason),
             _ => true,
         }
     }

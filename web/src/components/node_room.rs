@@ -146,7 +146,7 @@ fn unplaced(props: &NodeRowsProps, rs: &ReplicaSetView, room: &RoomView) -> Opti
     Some(html! {
         <section class="node-row unplaced" key={rs.name.clone()} aria-label={tf("Pods of {} without a node", &[&rs.tag])}>
             <div class="row-label"><b>{ t("No node yet") }</b></div>
-            <div class="refusal">
+            <div class="why-unplaced">
                 if let Some(unplaced) = room.unplaced.get(&owner(props, rs)) {
                     <code>{ &unplaced.message }</code>
                     <p class="note">{ unplaced.shortages.join(t(" ")) }</p>

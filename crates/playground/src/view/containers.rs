@@ -1,7 +1,10 @@
 //! The containers of a Pod on a time axis, from the Pod's creation until now. Only the detailed kubelet keeps this history.
 
+use super::EventView;
 use crate::format::{clock, duration};
+use crate::records::VOLUME_WARNINGS;
 use rollscope_api::pod::{ContainerState, Pod};
+use rollscope_api::time::Time;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::kubelet::{Container, Exit, Mark, MarkKind, Probe, ProbeKind, Role, Run};
 use rollscope_cluster::time::SimTime;
@@ -12,6 +15,8 @@ use std::ops::Range;
 pub struct ContainersView {
     /// The time that the axis covers.
     pub time: Range<SimTime>,
+    /// The latest warning about a volume, while the Pod waits for one.
+    pub obstacle: Option<String>,
     /// The init containers, followed by the others.
     pub rows: Vec<ContainerView>,
 }
@@ -55,6 +60,7 @@ pub enum SpanKind {
     /// A startup or liveness probe, which can restart the container.
     FailedProbe,
     Hang,
+    Deletion,
     Stop,
     Exit,
     Failure,
@@ -71,6 +77,7 @@ impl SpanKind {
             SpanKind::FailedReadinessProbe => language.word("readiness probe fails"),
             SpanKind::FailedProbe => language.word("startup or liveness probe fails"),
             SpanKind::Hang => language.word("hangs"),
+            SpanKind::Deletion => language.word("Pod is deleted"),
             SpanKind::Stop => language.word("stops after SIGTERM"),
             SpanKind::Exit => language.word("exits"),
             SpanKind::Failure => language.word("fails"),
@@ -78,15 +85,18 @@ impl SpanKind {
     }
 }
 
-/// Returns `None` if no kubelet has a history of the Pod.
-pub(super) fn containers(cluster: &Cluster, pod: &Pod, language: Language) -> Option<ContainersView> {
+/// Returns `None` if no kubelet has a history of the Pod. `events` are those of the Pod, newest first.
+pub(super) fn containers(cluster: &Cluster, pod: &Pod, events: &[EventView], language: Language) -> Option<ContainersView> {
     let containers = cluster.kubelets().containers(pod.metadata.uid);
     let created = SimTime::from_api(pod.metadata.creation_timestamp.filter(|_| !pod.node_name.is_empty())?);
     let life = Life { created, now: cluster.now(), pod, language };
     let rows: Vec<ContainerView> = containers.iter().map(|container| life.view(container)).collect();
     // The kubelet forgets old runs, so the axis may begin after the Pod's creation.
     let start = rows.iter().filter_map(|row| row.spans.first()).map(|span| span.time.start).min()?;
-    Some(ContainersView { time: start..life.now, rows })
+    let warning =
+        events.iter().find(|event| VOLUME_WARNINGS.contains(&event.reason) && cluster.kubelets().waits_for_volume(pod.metadata.uid));
+    let obstacle = warning.map(|event| format!("{} {}: {}", event.clock, event.reason, event.message));
+    Some(ContainersView { time: start..life.now, obstacle, rows })
 }
 
 struct Life<'a> {
@@ -139,8 +149,18 @@ impl Life<'_> {
         spans.extend(waiting.map(|since| self.wait(since..self.now, last.map_or(0, |run| run.number + 1))));
         let first = spans.first().map_or(self.created, |span| span.time.start);
         spans.extend(container.marks.iter().filter(|mark| first <= mark.time.start).map(|mark| self.mark(mark)));
+        // A signal in the same second follows the deletion.
+        spans.splice(..0, self.deletion());
         spans.sort_by_key(|span| span.time.start);
         spans
+    }
+
+    fn deletion(&self) -> Option<Span> {
+        // The deletion timestamp is when the grace period ends.
+        let metadata = &self.pod.metadata;
+        let at = Time(metadata.deletion_timestamp?.0 - metadata.deletion_grace_period_seconds.unwrap_or(0));
+        let at = SimTime::from_api(at).clamp(self.created, self.now);
+        Some(Span { kind: SpanKind::Deletion, time: at..at, text: self.language.word("The Pod is deleted.").to_string() })
     }
 
     fn wait(&self, time: Range<SimTime>, next_run: i32) -> Span {

@@ -1,7 +1,6 @@
 //! Everything about one Deployment, ReplicaSet, Pod or node that the user has opened.
 
 use super::containers::{ContainersView, containers};
-use super::node::taint_text;
 use super::node_detail::{NodeDetail, node_detail};
 use super::placement::{PlacementView, placement};
 use super::room::{amounts_text, requests};
@@ -216,16 +215,13 @@ fn add_pod(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, pod: &Pod,
         detail.facts.push((key("Requests"), amounts_text(requests(pod), language)));
     }
     detail.turn = turn(branch, pod, language);
-    detail.containers = containers(branch.cluster(), pod, language);
+    detail.containers = containers(branch.cluster(), pod, &detail.events, language);
     detail.placement = placement(branch.cluster(), pod, language);
 }
 
 fn add_node(detail: &mut Detail, branch: &Branch, node: &Node, language: Language) {
     let ready = node.condition("Ready");
     detail.conditions = ready.iter().map(|c| ConditionView::new(&c.kind, &c.status, &c.reason, &c.message)).collect();
-    let labels: Vec<String> = node.metadata.labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
-    let taints: Vec<String> = node.taints.iter().map(taint_text).collect();
-    detail.facts.extend([(key("Labels"), language.list(&labels)), (key("Taints"), language.list(&taints))]);
     detail.node = Some(node_detail(branch.cluster(), node, language));
 }
 

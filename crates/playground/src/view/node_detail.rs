@@ -1,5 +1,6 @@
 //! The capacity of a node, and the requests of its Pods.
 
+use super::node::taint_text;
 use super::room::{RESOURCES, amount_text, amounts_text, requests};
 use rollscope_api::node::{Node, ResourceList};
 use rollscope_api::pod::Pod;
@@ -19,6 +20,9 @@ pub struct NodeDetail {
     /// The first Pods that take up room, as `namespace/name`, with their requests.
     pub pods: Vec<(String, String)>,
     pub unlisted_pods: usize,
+    /// `key=value`.
+    pub labels: Vec<String>,
+    pub taints: Vec<String>,
 }
 
 pub(super) fn node_detail(cluster: &Cluster, node: &Node, language: Language) -> NodeDetail {
@@ -38,5 +42,7 @@ pub(super) fn node_detail(cluster: &Cluster, node: &Node, language: Language) ->
         resources: node.capacity.iter().map(row).collect(),
         pods: pods.iter().take(PODS_LISTED).map(|pod| (pod.metadata.key().to_string(), amounts_text(requests(pod), language))).collect(),
         unlisted_pods: pods.len().saturating_sub(PODS_LISTED),
+        labels: node.metadata.labels.iter().map(|(key, value)| format!("{key}={value}")).collect(),
+        taints: node.taints.iter().map(taint_text).collect(),
     }
 }

@@ -15,6 +15,7 @@ pub(super) fn containers(view: &ContainersView, hue: Option<u8>) -> Html {
     html! {
         <section class={classes!("origin", "containers", format!("hue-{}", hue.unwrap_or(5)))}>
             <h3>{ t("Containers") }</h3>
+            { for view.obstacle.iter().map(|text| html! { <p class="obstacle">{ text }</p> }) }
             <div class="life-axis" aria-hidden="true">{ for [start, start + end.since(start) / 2, end].map(|at| html! { <span>{ clock(at) }</span> }) }</div>
             { for view.rows.iter().map(|row| container(row, &view.time)) }
             <div class="life-legend" aria-hidden="true">{ for kinds.into_iter().map(sample) }</div>
@@ -75,6 +76,7 @@ fn class(kind: SpanKind) -> &'static str {
         SpanKind::FailedReadinessProbe => "is-unready",
         SpanKind::FailedProbe => "is-failed-probe",
         SpanKind::Hang => "is-hang",
+        SpanKind::Deletion => "is-deletion",
         SpanKind::Stop => "is-stop",
         SpanKind::Exit => "is-exit",
         SpanKind::Failure => "is-failure",

@@ -28,6 +28,8 @@ pub(super) fn node(node: &NodeDetail, act: &Callback<Action>) -> Html {
                     <tbody>{ for node.resources.iter().map(resource) }</tbody>
                 </table>
             }
+            { list(t("Taints"), &node.taints) }
+            { list(t("Labels"), &node.labels) }
             if !node.pods.is_empty() {
                 <table class="card-table node-pods">{ head(&[t("Pods on this node"), t("Requests")]) }<tbody>{ for node.pods.iter().map(pod) }</tbody></table>
             }
@@ -35,5 +37,14 @@ pub(super) fn node(node: &NodeDetail, act: &Callback<Action>) -> Html {
                 <p class="note">{ tf("and {} more", &[&node.unlisted_pods]) }</p>
             }
         </section>
+    }
+}
+
+fn list(heading: &'static str, lines: &[String]) -> Html {
+    html! {
+        if !lines.is_empty() {
+            <h3>{ heading }</h3>
+            <ul class="function">{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+        }
     }
 }
