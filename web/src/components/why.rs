@@ -128,7 +128,7 @@ fn not_more(why: &WhyView, props: &WhyProps) -> Html {
 fn fixes(props: &WhyProps) -> Html {
     html! {
         if !props.fixes.is_empty() {
-            <div class="why-body">
+            <div class="why-body not-more">
                 <h3>{ t("What helps?") }</h3>
                 <p>{ t("Tried in a copy: the rollout completes.") }</p>
                 <div class="ways-out">{ for props.fixes.iter().map(|fix| fix_button(fix, &props.act)) }</div>
