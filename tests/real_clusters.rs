@@ -128,6 +128,7 @@ fn manifests_that_work_in_a_healthy_cluster_raise_no_alarm() {
                  labelSelector: {matchLabels: {app: web}}}],";
     let affinity = "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: \
                     [{key: pool, operator: In, values: [a, b]}, {key: ssd, operator: Exists}, {key: cores, operator: Gt, values: [\"8\"]}]}]}}},";
+    let on_system = |system: &str| web(2, &format!("nodeSelector: {{kubernetes.io/os: {system}}},"), "").text().to_string();
     let cases = [
         web(3, "serviceAccountName: web, priorityClassName: high,", SECRET),
         web(2, "serviceAccount: web,", "envFrom: [{configMapRef: {name: a}}, {secretRef: {name: b}}],"),
@@ -135,6 +136,11 @@ fn manifests_that_work_in_a_healthy_cluster_raise_no_alarm() {
         web(3, "initContainers: [{name: migrate, image: \"web:v1\"}],", LIVENESS),
         web(1, "nodeSelector: {kubernetes.io/os: windows, kubernetes.io/hostname: worker-7},", ""),
         web(4, affinity, "resources: {limits: {cpu: 7.5, memory: 100Gi, nvidia.com/gpu: 2, ephemeral-storage: 9Gi}},"),
+        web(1, "volumes: [{name: data, projected: {sources: [{serviceAccountToken: {path: token}}]}}],", MOUNT),
+        web(1, "", "lifecycle: {postStart: {exec: {command: [sh, -c, 'for i in 1 2; do check && exit 0; sleep 1; done; exit 1']}}},"),
+        web(1, "", "lifecycle: {postStart: {exec: {command: [sh, -c, '(sleep 3600; warm) >/dev/null 2>&1 &']}}},"),
+        web(1, "", "livenessProbe: {httpGet: {port: nameless}}, startupProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 900},"),
+        Manifest::from(format!("{}---\n{}", on_system("windows").replace("web", "win"), on_system("linux"))),
         web(8, zones, ""),
         web(2, APART, ""),
         web(8, APART, "ports: [{containerPort: 80, hostPort: 80}],"),
@@ -213,6 +219,21 @@ fn each_assumption_can_be_made_false() {
 }
 
 #[test]
+fn a_probe_for_a_port_that_is_not_declared_never_succeeds() {
+    let experiment = rolled_out(&web(1, "", "ports: [{name: web, containerPort: 80}], readinessProbe: {httpGet: {port: http}},"));
+    assert_eq!(stuck(&experiment), "v1 is stuck: a probe asks for the port http, which web does not declare.");
+}
+
+#[test]
+fn a_full_quota_and_the_defaults_of_a_limit_range_have_fixes() {
+    let with =
+        |object: &str| rolled_out(&format!("apiVersion: v1\nmetadata: {{name: a}}\n{object}\n---\n{}", web(2, "", "").text()).into());
+    assert!(fixes(&with("kind: ResourceQuota\nspec: {hard: {pods: 2}}")).contains(&"Use Recreate"));
+    let large = with("kind: LimitRange\nspec: {limits: [{type: Container, default: {memory: 32Gi}}]}");
+    assert_eq!(fixes(&large), ["Give the nodes what it needs"]);
+}
+
+#[test]
 fn an_object_that_was_deleted_on_purpose_stays_missing() {
     let mut experiment = rolled_out(&web(3, "", SECRET));
     experiment.apply(Command::Kubectl("kubectl delete secret db".into()));
@@ -258,6 +279,12 @@ fn what_is_not_simulated_is_named_until_it_is() {
     assert_eq!((named(&experiment), experiment.branch().now()), (None, SimTime::from_millis(10_000)));
     experiment.apply_manifest(web(3, "readinessGates: [{conditionType: example.com/ready}],", ""));
     assert_eq!(named(&experiment).as_deref(), Some("Not simulated, and may change the outcome: readiness gates."));
+    experiment.apply_manifest(web(
+        3,
+        "securityContext: {runAsNonRoot: true},",
+        "securityContext: {runAsUser: 0}, resources: {limits: {memory: 512m}},",
+    ));
+    assert!(named(&experiment).is_some_and(|text| text.ends_with("runAsNonRoot with user 0, a memory limit too low for any container.")));
 }
 
 #[test]

@@ -41,7 +41,7 @@ for (const [name, size] of Object.entries(WINDOWS)) {
     assert.match(await folded.innerText(), /^Not simulated, and may change the outcome: probes, the volumes and objects that Pods need\./);
     await folded.click();
     await press("Simulate kubelet and scheduler in detail");
-    assert.equal(await folded.innerText(), "Assumed: 3 nodes, starts within 1 s, all that it refers to exists.");
+    assert.equal(await folded.innerText(), "Assumed: 3 nodes, starts within 1 s, all that it refers to exists, images work.");
 
     await folded.click();
     assert.match(await page.locator(".assumed").innerText(), /If it needs more than 31 s, the liveness probe restarts it for ever\./);

@@ -7,13 +7,16 @@ use crate::branch::Branch;
 use crate::command::Command;
 use crate::deployment_view::{DeploymentView, lasting_obstacle};
 use crate::obstacle::Obstacle;
+use crate::rollout::deployment_of_pod;
 use crate::what_if::Trial;
 use rollscope_api::deployment::Deployment;
+use rollscope_api::pod::Pod;
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::kubelet::ProbeKind;
 use rollscope_cluster::references::{self, Reference};
 use rollscope_words::{Language, key};
+use std::rc::Rc;
 
 /// A startup probe allows an application this many times what it needs.
 const STARTUP_MARGIN: u64 = 2;
@@ -75,13 +78,17 @@ fn candidates(cluster: &Cluster, d: &Deployment, view: &DeploymentView) -> Vec<(
     let (namespace, spec) = (d.metadata.namespace.as_str(), d.spec.template.spec.value());
     let obstacle = lasting_obstacle(cluster, namespace, &view.replica_sets, true);
     let mut fixes = Vec::new();
-    if obstacle.as_ref().is_some_and(Obstacle::is_due_to_pods) && view.floor.is_some() {
+    let exceeds_quota = view.conditions.iter().any(|condition| condition.message.contains("exceeded quota"));
+    if (exceeds_quota || obstacle.as_ref().is_some_and(Obstacle::is_due_to_pods)) && view.floor.is_some() {
         fixes.push((key("Set maxUnavailable: 1"), patch(d, r#"{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}"#)));
         fixes.push((key("Use Recreate"), patch(d, r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#)));
     }
     match obstacle {
         Some(Obstacle::NoNode(_)) => {
-            let workload = Workload::read(spec, view.replicas as usize);
+            // A LimitRange may have given the Pods more than the template asks for.
+            let is_waiting = |pod: &&Rc<Pod>| pod.node_name.is_empty() && deployment_of_pod(cluster, pod).as_ref() == Some(&view.key);
+            let waiting = cluster.store().pods().filter(is_waiting).max_by_key(|pod| pod.metadata.uid);
+            let workload = Workload::read(waiting.map_or(spec, |pod| pod.spec.value()), view.replicas as usize);
             fixes.extend(Nodes::of(cluster).and_then(|nodes| nodes.one_more(&workload)).map(|command| (key("Add a node"), command)));
             let fitted = Nodes::of(cluster).and_then(|nodes| nodes.fitted_to(&workload, cluster));
             fixes.extend(fitted.map(|command| (key("Give the nodes what it needs"), command)));

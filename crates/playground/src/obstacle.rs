@@ -43,6 +43,13 @@ pub(crate) enum Obstacle {
     PullFails {
         image: EcoString,
     },
+    InvalidImage {
+        image: EcoString,
+    },
+    UnknownPort {
+        container: EcoString,
+        port: EcoString,
+    },
 }
 
 impl Obstacle {
@@ -101,6 +108,10 @@ impl Obstacle {
                 language.say("{} exits, and is started again and again", &[container])
             }
             Obstacle::Exits { container, .. } => language.say("its container {} keeps crashing", &[container]),
+            Obstacle::InvalidImage { image } => language.say("{} is not a valid image name", &[image]),
+            Obstacle::UnknownPort { container, port } => {
+                language.say("a probe asks for the port {0}, which {1} does not declare", &[port, container])
+            }
             Obstacle::PullFails { image } => language.say("the image {} cannot be pulled", &[image]),
         }
     }
@@ -127,10 +138,15 @@ fn of_container(container: &Container, cluster: &Cluster) -> Option<Obstacle> {
     let (image, name) = (cluster.kubelets().image_behaviour(&spec.image), spec.name.clone());
     match status.state {
         ContainerState::Waiting { reason: "ErrImagePull" | "ImagePullBackOff", .. } if !image.pull_fails => return None,
-        ContainerState::Waiting { reason: "ErrImagePull" | "ImagePullBackOff" | "InvalidImageName" | "ErrImageNeverPull", .. } => {
+        ContainerState::Waiting { reason: "InvalidImageName", .. } => return Some(Obstacle::InvalidImage { image: spec.image.clone() }),
+        ContainerState::Waiting { reason: "ErrImagePull" | "ImagePullBackOff" | "ErrImageNeverPull", .. } => {
             return Some(Obstacle::PullFails { image: spec.image.clone() });
         }
         _ => {}
+    }
+    let unknown_port = spec.probes.iter().filter(|probe| probe.kind != ProbeKind::Liveness).find_map(Probe::unknown_port);
+    if let Some(port) = unknown_port.filter(|_| container.running().is_some()) {
+        return Some(Obstacle::UnknownPort { container: name, port: port.into() });
     }
     let Some(ended) = container.runs.iter().rfind(|run| run.has_exited || run.killed_by.is_some()) else {
         return container.running().filter(|run| run.waits_for_lock).map(|_| Obstacle::Lock);

@@ -3,7 +3,7 @@
 use crate::app::{Action, EditView, ManifestAction};
 use crate::browser::dom::{input_value, is_apply_key};
 use crate::browser::editor::Note;
-use crate::engine::page::apply::ApplyOutcome;
+use crate::engine::page::apply::{ApplyOutcome, NextRollout};
 use crate::words::{language, t, tf};
 use rollscope_playground::view::duration;
 use std::time::Duration;
@@ -186,9 +186,11 @@ fn describe_outcome(outcome: &ApplyOutcome) -> Html {
                     Duration::ZERO => t("Complete at once.").to_string(),
                     takes => tf("Takes {}.", &[&text(takes)]),
                 } }</b>
-                if let Some(next) = next {
-                    { t(" ") }{ tf("A new image later: {}.", &[&text(*next)]) }
-                }
+                { match next {
+                    Some(NextRollout::Takes(takes)) => html! { <>{ t(" ") }{ tf("A new image later: {}.", &[&text(*takes)]) }</> },
+                    Some(NextRollout::GetsStuck) => html! { <>{ t(" ") }<b class="bad">{ t("But the next rollout will get stuck.") }</b></> },
+                    None => Html::default(),
+                } }
             </>
         },
     }

@@ -8,8 +8,9 @@ use crate::object::Resource;
 use crate::references;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::Labels;
-use rollscope_api::pod::Pod;
+use rollscope_api::pod::{Pod, PodSpec};
 use rollscope_api::value::{Data, Value};
+use std::rc::Rc;
 
 /// Fails with NotFound if the namespace does not exist.
 pub(super) fn admit_creation(store: &Store, resource: Resource, namespace: &str) -> Result<(), ApiError> {
@@ -30,6 +31,18 @@ pub(super) fn admit_references(store: &Store, pod: &Pod) -> Result<(), ApiError>
     };
     // A name is only generated after these checks.
     Err(ApiError::forbidden("pods", if pod.metadata.name.is_empty() { &pod.metadata.generate_name } else { &pod.metadata.name }, &why))
+}
+
+/// Names the default ServiceAccount in a Pod that projects its token, which would be invalid without one.
+pub(super) fn name_default_account(pod: &mut Pod) {
+    let spec = pod.spec.value();
+    let mut sources =
+        spec.list("volumes").iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.list("sources"));
+    if spec.text("serviceAccountName").is_empty() && sources.any(|source| source.get("serviceAccountToken").is_some()) {
+        let mut spec = spec.clone();
+        spec.set("serviceAccountName", Value::from("default"));
+        pod.spec = Rc::new(PodSpec::new(spec));
+    }
 }
 
 /// Adds the Pod's own values of `matchLabelKeys` and `mismatchLabelKeys` to the selectors of its affinity terms and spread constraints.

@@ -99,6 +99,7 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     let mut limits = Vec::new();
     if server.is_detailed {
         admission::admit_references(&server.store, &pod)?;
+        admission::name_default_account(&mut pod);
         limits.extend(server.store.list_in(Resource::LimitRanges, &namespace).cloned());
     }
     let prepared = server.pod_specs.prepare(&pod, limits);

@@ -1,8 +1,9 @@
 //! Turns a plain manifest into an experiment that rolls out each of its Deployments.
 
 use super::healthy_cluster;
-use crate::branch::Branch;
+use crate::branch::{Branch, HORIZON};
 use crate::experiment::Experiment;
+use crate::forecast::forecast;
 use crate::manifest::Manifest;
 use crate::series::is_over;
 use std::time::Duration;
@@ -44,13 +45,15 @@ impl Experiment {
 }
 
 impl Branch {
-    /// Moves on in whole seconds until a rollout is complete or has missed its deadline, but for an hour at most.
+    /// Moves on in whole seconds until a rollout is complete. If that is not within an hour, stops at its deadline.
     fn wait_for(&mut self, deployment: &str) {
-        let end = self.now() + crate::branch::HORIZON;
+        self.look_ahead(&mut || true);
+        let completes = forecast(self.samples(), deployment, self.now(), None).is_some_and(|forecast| forecast.complete_at.is_some());
+        let end = self.now() + HORIZON;
         let goes_on = |branch: &Branch| {
             let Some(d) = branch.cluster().store().deployment(deployment) else { return false };
             let is_late = d.status.conditions.iter().any(|condition| condition.reason == "ProgressDeadlineExceeded");
-            !is_late && !is_over(branch.cluster(), deployment) && branch.next_due().is_some() && branch.now() < end
+            (completes || !is_late) && !is_over(branch.cluster(), deployment) && branch.next_due().is_some() && branch.now() < end
         };
         self.settle();
         while goes_on(self) {

@@ -1,11 +1,12 @@
 //! The things in a Deployment and around it that could change the outcome of a rollout, and that are not simulated.
 
-use super::workload::has_host_port;
+use super::workload::{REQUIRED, has_host_port};
 use crate::command::{Command, Input};
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::Resource;
-use rollscope_cluster::references::{self, containers};
+use rollscope_cluster::references::{self, Reference, containers};
+use rollscope_cluster::resources::resource_list;
 use rollscope_words::{Language, key};
 
 /// A name, and whether a Pod's spec uses the thing.
@@ -31,18 +32,34 @@ fn of_scheduler() -> [Feature; 5] {
     ]
 }
 
-fn of_no_model() -> [Feature; 7] {
+fn of_no_model() -> [Feature; 10] {
     [
         (key("readiness gates"), |spec| is_set(spec, "readinessGates")),
         (key("scheduling gates"), |spec| is_set(spec, "schedulingGates")),
         (key("other schedulers"), |spec| !["", "default-scheduler"].contains(&spec.text("schedulerName"))),
         (key("resource claims"), |spec| is_set(spec, "resourceClaims")),
         (key("runtime classes"), |spec| is_set(spec, "runtimeClassName")),
+        (key("the Pods of other applications that its affinity asks for"), |spec| {
+            spec.at_path(&["affinity", "podAffinity"]).is_some_and(|affinity| is_set(affinity, REQUIRED))
+        }),
+        (key("runAsNonRoot with user 0"), |spec| containers(spec).any(|container| must_not_be_root_but_is(spec, container))),
+        (key("a memory limit too low for any container"), |spec| containers(spec).any(has_tiny_memory_limit)),
         (key("preemption"), |spec| is_set(spec, "priorityClassName")),
         (key("CSI and ephemeral volumes"), |spec| {
             spec.list("volumes").iter().any(|volume| is_set(volume, "csi") || is_set(volume, "ephemeral"))
         }),
     ]
+}
+
+fn must_not_be_root_but_is(spec: &Value, container: &Value) -> bool {
+    let setting = |key: &str| container.at_path(&["securityContext", key]).or_else(|| spec.at_path(&["securityContext", key]));
+    setting("runAsNonRoot").and_then(Value::as_bool) == Some(true) && setting("runAsUser").and_then(Value::as_i64) == Some(0)
+}
+
+/// Usually `512m` was meant to be `512Mi`.
+fn has_tiny_memory_limit(container: &Value) -> bool {
+    const LEAST: i64 = 6 << 20;
+    resource_list(container.at_path(&["resources", "limits"])).get("memory").is_some_and(|limit| (1..LEAST).contains(&limit.value()))
 }
 
 fn is_set(value: &Value, key: &str) -> bool {
@@ -63,7 +80,14 @@ pub fn left_out(cluster: &Cluster, inputs: &[Input], deployment: &str, language:
     let has = |resource: Resource| cluster.store().list_in(resource, namespace).next().is_some();
     let namespace = cluster.store().get(Resource::Namespaces, namespace).map(|namespace| namespace.metadata());
     let enforced = namespace.and_then(|namespace| namespace.labels.get("pod-security.kubernetes.io/enforce"));
+    let needed = references::of_pod(spec);
+    let has_claim = needed.iter().any(|reference| reference.resource == Resource::PersistentVolumeClaims);
+    let lacks_key = |reference: &Reference| {
+        reference.find(cluster.store(), &d.metadata.namespace).is_some_and(|object| reference.missing_key(object).is_some())
+    };
     let around = [
+        (key("PersistentVolumes and storage classes"), has_claim && has_applied(inputs, &["PersistentVolume", "StorageClass"])),
+        (key("Jobs that fill in Secrets"), needed.iter().any(lacks_key) && has_applied(inputs, &["Job"])),
         (key("the LimitRange"), !is_detailed && has(Resource::LimitRanges)),
         (
             key("a quota's refusal of containers without requests or limits"),

@@ -52,6 +52,7 @@ pub fn assumptions(branch: &Branch, deployment: &str, language: Language) -> Vec
         let needed = Reference::merged(references::of_pod(lister.spec));
         all.extend(needed.iter().filter_map(|reference| lister.disk(reference)));
         all.extend(needed.iter().filter_map(|reference| lister.object(reference)));
+        all.extend(lister.images());
         all.extend(lister.traffic());
     }
     all
@@ -88,6 +89,9 @@ impl Lister<'_> {
             true => language.say("{}, each with cpu {} and memory {}, and nothing else runs there.", &[&short, &cpu, &memory]),
             false => language.say("{} of different sizes, and nothing else runs there.", &[&short]),
         };
+        let extras: Vec<&str> = nodes.extras().into_iter().collect();
+        let extras = (!extras.is_empty()).then(|| language.say("They offer {}.", &[&language.list(&extras)]));
+        let text = [text].into_iter().chain(extras).collect::<Vec<_>>().join(language.word(" "));
         let describes_nodes =
             |command: &Command| matches!(command, Command::Inject(ScenarioInjection { injection: Injection::Nodes(_), .. }));
         let done = &self.branch.inputs()[..self.branch.moment().inputs];
@@ -146,10 +150,22 @@ impl Lister<'_> {
         (references::has_access_mode(claim, "ReadWriteOnce") && !is_shared).then(|| Assumption {
             short: self.language.word("network disks").to_string(),
             text: self.language.say(
-                "The claim {} is a network disk that one node has at a time. If two Pods use it together, it is luck that they share a node.",
+                "The claim {} is bound at once, to a network disk that one node has at a time. If two Pods use it together, it is luck that they share a node.",
                 &[&reference.name],
             ),
             alternatives: Vec::new(),
+        })
+    }
+
+    fn images(&self) -> Option<Assumption> {
+        let (cluster, language) = (self.branch.cluster(), self.language);
+        let image = &cluster.main_container().of_deployment(self.d)?.image;
+        let behaviour = Some(cluster.kubelets().image_behaviour(image)).filter(ImageBehaviour::works)?;
+        let failing = injection(image, &ImageBehaviour { pull_fails: true, ..behaviour });
+        Some(Assumption {
+            short: language.word("images work").to_string(),
+            text: language.word("Nodes can get the images, and these run with the given user, commands and memory.").to_string(),
+            alternatives: vec![self.before_rollout(language.word("cannot be pulled").to_string(), failing)],
         })
     }
 

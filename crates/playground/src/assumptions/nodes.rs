@@ -9,7 +9,7 @@ use rollscope_api::meta::Labels;
 use rollscope_api::quantity::{Format, Quantity};
 use rollscope_cluster::cluster::{Cluster, ClusterConfig, NodeGroup};
 use rollscope_cluster::object::{Object, Resource};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A pool has at least this many nodes, and a cluster this many zones.
 const LEAST: usize = 3;
@@ -60,12 +60,20 @@ impl Nodes {
         let describe = |name: &str| {
             let node = cluster.store().node(name).filter(|node| !node.capacity.is_empty())?;
             let mut labels = node.metadata.labels.iter().map(|(key, value)| (key.to_string(), value.to_string())).collect::<Labels>();
-            labels.retain(|key, value| !is_own(key, value, name));
+            labels.retain(|key, value| !key.starts_with("beta.kubernetes.io/") && (key.as_str(), value.as_str()) != (HOSTNAME, name));
             Some(NodeGroup { count: 1, capacity: (*node.capacity).clone(), labels, taints: Vec::new() })
         };
         let nodes: Vec<Option<NodeGroup>> = cluster.kubelets().node_names().iter().map(|name| describe(name)).collect();
         let other = nodes.iter().flatten().next()?.clone();
         Some(Nodes(nodes.into_iter().map(|node| node.unwrap_or_else(|| other.clone())).collect()))
+    }
+
+    /// Returns the labels and further resources of all nodes, except for those that every cluster has.
+    pub(crate) fn extras(&self) -> BTreeSet<&str> {
+        let labels = self.0.iter().flat_map(|node| &node.labels).filter(|(key, value)| *key != ASSUMED && !is_given(key, value));
+        let resources =
+            self.0.iter().flat_map(|node| node.capacity.keys()).filter(|name| !["cpu", "memory", "pods"].contains(&name.as_str()));
+        labels.map(|(key, _)| key).chain(resources).map(String::as_str).collect()
     }
 
     pub(crate) fn are_assumed(&self) -> bool {
@@ -151,17 +159,15 @@ impl Nodes {
 
     /// Returns `None` if a label is not valid. Then the API server refuses the manifest, too.
     fn command(&self) -> Option<Command> {
-        let groups: Vec<NodeGroup> =
+        let mut groups: Vec<NodeGroup> =
             self.0.chunk_by(|a, b| a == b).map(|alike| NodeGroup { count: alike.len() as u32, ..alike[0].clone() }).collect();
+        groups.iter_mut().for_each(|group| group.labels.retain(|key, value| !is_given(key, value)));
         parse_injection(&format!("{{\"nodes\":{}}}", node_groups_text(&groups))).ok().map(Command::Inject)
     }
 }
 
 /// Returns whether a node has this label without being told.
-fn is_own(key: &str, value: &str, node: &str) -> bool {
-    key.starts_with("beta.kubernetes.io/") || (key, value) == (HOSTNAME, node) || is_default_platform(key, value)
-}
-
-pub(super) fn is_default_platform(key: &str, value: &str) -> bool {
+pub(super) fn is_given(key: &str, value: &str) -> bool {
     matches!((key, value), ("kubernetes.io/os", "linux") | ("kubernetes.io/arch", "amd64"))
+        || (key == HOSTNAME && value.starts_with("node-"))
 }

@@ -1,13 +1,13 @@
 //! What the Pods of a Deployment ask of nodes.
 
-use super::nodes::is_default_platform;
+use super::nodes::is_given;
 use rollscope_api::value::Value;
 use rollscope_cluster::references::containers;
 use rollscope_cluster::resources::pod_resources;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
-const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub(super) const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 pub(crate) struct Workload {
     pub(super) replicas: usize,
@@ -68,6 +68,5 @@ fn required_labels(spec: &Value) -> BTreeMap<String, Vec<String>> {
         Some((expression.text("key").to_string(), values?))
     });
     let selector = spec.get("nodeSelector").map(Value::string_map).unwrap_or_default().into_iter().map(|(key, value)| (key, vec![value]));
-    let is_given = |key: &str, value: &str| is_default_platform(key, value) || (key == HOSTNAME && value.starts_with("node-"));
-    expressions.chain(selector).filter(|(key, values)| !values.iter().any(|value| is_given(key, value))).collect()
+    expressions.chain(selector).filter(|(key, values)| key != HOSTNAME || !values.iter().any(|value| is_given(key, value))).collect()
 }

@@ -28,9 +28,15 @@ pub(crate) enum ApplyOutcome {
         /// `None` if the rollout does not become complete.
         takes: Option<Duration>,
         changes_pods: bool,
-        /// How long a rollout with another image takes after that. `None` until it is known.
-        next: Option<Duration>,
+        /// How a rollout with another image goes after that. `None` until it is known.
+        next: Option<NextRollout>,
     },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum NextRollout {
+    Takes(Duration),
+    GetsStuck,
 }
 
 /// A Deployment as applying the draft would leave it.
@@ -82,7 +88,10 @@ impl Engine {
         if let Some((key, outcome)) = other {
             return Some(ApplyOutcome::Rollout { other: Some(key), takes: outcome.takes, changes_pods: true, next: None });
         }
-        let next = self.trials.outcome(NEXT_IMAGE, NEXT_IMAGE, &key).and_then(|outcome| outcome.takes);
+        let is_paused =
+            self.trials.find(APPLY, APPLY).and_then(|trial| trial.cluster().store().deployment(&key)).is_some_and(|d| d.spec.paused);
+        let next = self.trials.outcome(NEXT_IMAGE, NEXT_IMAGE, &key).filter(|outcome| outcome.refused.is_none() && !is_paused);
+        let next = next.map(|outcome| outcome.takes.map_or(NextRollout::GetsStuck, NextRollout::Takes));
         Some(ApplyOutcome::Rollout { other: None, takes, changes_pods: changes_pods(&main), next })
     }
 
@@ -131,6 +140,9 @@ impl Engine {
                     Some(limit) if limit.as_secs_f64() < range(&behaviour).1 => {
                         tf("its startup probe allows only {}", &[&duration(limit, language())])
                     }
+                    _ if is_detailed && container.start_up.is_none() && answers_late(&behaviour) => {
+                        t("but no probe waits for that").to_string()
+                    }
                     _ if is_main => describe_source(&source),
                     _ => String::new(),
                 },
@@ -141,6 +153,12 @@ impl Engine {
         });
         starts.collect()
     }
+}
+
+/// Returns whether an application answers later than its container runs.
+fn answers_late(behaviour: &ImageBehaviour) -> bool {
+    let runs = behaviour.start.as_ref().map_or(Duration::from_secs(1), Delay::longest);
+    behaviour.ready.as_ref().is_none_or(|ready| ready.longest() > runs)
 }
 
 fn changes_pods(outcome: &Outcome) -> bool {

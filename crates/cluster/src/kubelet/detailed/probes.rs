@@ -142,7 +142,8 @@ impl Container {
     /// A startup probe only asks while the container is not started, and the other two only while it is.
     fn is_asked_by(&self, prober: &Prober) -> bool {
         let is_running = matches!(self.status.state, ContainerState::Running { .. });
-        is_running && !prober.is_resting && self.status.started != (prober.kind == ProbeKind::Startup)
+        let has_port = self.spec.probe(prober.kind).is_some_and(|probe| probe.unknown_port().is_none());
+        is_running && has_port && !prober.is_resting && self.status.started != (prober.kind == ProbeKind::Startup)
     }
 
     fn tick(&mut self, index: usize, probe: &Probe, context: &mut Context<'_, '_>) {

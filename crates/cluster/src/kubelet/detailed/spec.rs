@@ -168,6 +168,11 @@ impl Probe {
         Some((probe.kind, ever - probe.period..ever))
     }
 
+    /// Returns the name of a port that the container does not declare. Such a probe never has a result.
+    pub fn unknown_port(&self) -> Option<&str> {
+        self.port().filter(|port| port.parse::<u16>().is_err())
+    }
+
     /// Returns the port that the probe asks, unless it runs a command.
     pub fn port(&self) -> Option<&str> {
         match &self.action {
@@ -197,15 +202,17 @@ impl Action {
 }
 
 impl Hook {
-    /// A command takes as long as its first `sleep N` says. It fails if it ends with `exit 1`, unless that is only a way out after `||`.
+    /// A command takes as long as its first `sleep N` says, unless it goes to the background. It fails if it has no other way out than `exit 1`.
     fn read(hook: &Value) -> Hook {
         let command = command(hook);
         let text = command.as_deref().unwrap_or_default();
-        let sleeps = text.match_indices("sleep ").filter(|&(at, _)| !text[..at].ends_with(char::is_alphanumeric));
+        let is_awaited = |at: usize| !text[at..].replace("&&", "").replace(">&", "").replace("&>", "").contains('&');
+        let sleeps = text.match_indices("sleep ").filter(|&(at, _)| !text[..at].ends_with(char::is_alphanumeric) && is_awaited(at));
         let slept =
             sleeps.filter_map(|(at, word)| text[at + word.len()..].split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()).next();
         let takes = seconds(hook.at_path(&["sleep", "seconds"]).and_then(Value::as_i64).or(slept).unwrap_or(0));
-        let fails = text.strip_suffix("exit 1").is_some_and(|before| !before.trim_end().ends_with("||"));
+        let fails =
+            text.trim_end().strip_suffix("exit 1").is_some_and(|before| ["||", "&&", "exit 0"].iter().all(|way| !before.contains(way)));
         Hook { takes, command, fails }
     }
 }
