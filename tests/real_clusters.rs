@@ -72,7 +72,7 @@ fn report(name: &str, seconds: u64) -> Experiment {
 /// Returns the exit codes of all `kubectl rollout status`.
 fn rollout_statuses(experiment: &Experiment) -> Vec<Option<i32>> {
     let status = |(_, done): (_, &Done)| match done {
-        Done::Kubectl(process) if process.line.contains("rollout status") => Some(process.exit.map(i32::from)),
+        Done::Kubectl(process) if process.line.contains("rollout status") => Some(process.exit),
         _ => None,
     };
     experiment.branch().done().filter_map(status).collect()
@@ -188,6 +188,16 @@ fn a_new_version_has_to_do_with_the_nodes_of_the_running_one() {
     wait(&mut experiment, 10);
     assert!(stuck(&experiment).ends_with("no node has enough cpu left."), "{}", stuck(&experiment));
     assert_eq!(fixes(&experiment), ["Give the nodes what it needs"]);
+}
+
+#[test]
+fn assumed_nodes_grow_with_the_replicas_that_kubectl_asks_for() {
+    let mut experiment = Experiment::new(healthy_cluster());
+    for (line, replicas) in [("create deployment web --image=web:v1", 400), ("scale deployment web", 1_000)] {
+        experiment.apply(Command::Kubectl(format!("kubectl {line} --replicas={replicas}")));
+        wait(&mut experiment, 60);
+        assert_eq!(view(&experiment).available, replicas);
+    }
 }
 
 #[test]

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { DESKTOP, SIMPLE_EXPERIMENT, WINDOWS, axe, openPage, screenshot, setUp, showPanel } from "./harness.mjs";
+import { DESKTOP, WINDOWS, axe, openPage, screenshot, setUp, showPanel } from "./harness.mjs";
 
 const site = setUp({ before, after });
 const available = (page) => page.locator(".ruler .count-label b").first().innerText();
@@ -124,7 +124,7 @@ test("the table has the same numbers as the stage, and can list single Pods", as
 
 for (const [name, size] of Object.entries(WINDOWS)) {
   test(`a thousand Pods are few elements, and the keyboard reaches each, at ${name}`, async (t) => {
-    const page = await deploy(t, 1000, { ...size, saved: SIMPLE_EXPERIMENT });
+    const page = await deploy(t, 1000, size);
     assert.ok(!(await isTooWide(page)), "the page scrolls sideways");
     assert.equal(await page.locator('.tiles [data-state="available"]').getAttribute("data-count"), "1000");
     assert.ok((await page.locator(".stage *").count()) < 400);
@@ -160,7 +160,7 @@ test("while time runs fast only the first Events are drawn, and all panels catch
 });
 
 test("at the highest speed, an update of a thousand Pods plays to its end and stops there", async (t) => {
-  const page = await deploy(t, 1000, { ...DESKTOP, saved: SIMPLE_EXPERIMENT });
+  const page = await deploy(t, 1000, DESKTOP);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.locator("select.speed").first().selectOption("max");
   await run(page, "kubectl set image deployment/web nginx=nginx:1.9.1");

@@ -40,7 +40,7 @@ pub(crate) fn run(source: &str, as_trace: bool) -> Result<ExitCode, String> {
 fn warn_of_left_out(scenario: &Scenario, cluster: &Cluster) {
     for metadata in cluster.store().list(Resource::Deployments).map(Object::metadata) {
         if let Some(sentence) = left_out(cluster, &scenario.steps, &metadata.key(), Language::En) {
-            eprintln!("deployment/{}: {sentence}", metadata.name);
+            anstream::eprintln!("deployment/{}: {sentence}", metadata.name);
         }
     }
 }

@@ -3,7 +3,7 @@
 //! A branch is fully determined by its configuration and its inputs. A command that is given in the past starts a new branch, and the old
 //! one stays as it was. `later_inputs.rs` tells which later inputs the new branch has.
 
-use crate::assumptions::{Alternative, commands_before, healthy_cluster};
+use crate::assumptions::{Alternative, commands_before, healthy_cluster, room_for};
 use crate::branch::Branch;
 use crate::command::{Command, Input};
 use crate::records::Moment;
@@ -123,6 +123,10 @@ impl Experiment {
         if command.changes() {
             self.begin_change(Some(&command));
             self.describe_new_images(&command);
+            if let Some(nodes) = room_for(&command, self.branch().simulation()) {
+                self.branch_mut().run(nodes);
+                self.branch_mut().settle();
+            }
         } else {
             self.branch_mut().settle();
         }
@@ -164,6 +168,7 @@ impl Experiment {
             let needed = if let Command::Apply(manifest) = &input.command { commands_before(manifest, copy.cluster()) } else { Vec::new() };
             for command in needed.into_iter().chain([input.command.clone()]) {
                 copy.run(command);
+                copy.settle();
             }
         }
         self.replay_in_new_branch(copy.config().clone(), copy.inputs().to_vec(), SimTime::START);

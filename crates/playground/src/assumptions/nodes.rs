@@ -3,7 +3,6 @@
 use super::ASSUMED;
 use super::workload::{HOSTNAME, Workload};
 use crate::command::Command;
-use crate::manifest::Manifest;
 use crate::scenario::{node_groups_text, parse_injection};
 use rollscope_api::meta::Labels;
 use rollscope_api::quantity::{Format, Quantity};
@@ -20,18 +19,16 @@ const GIBIBYTE: i64 = 1 << 30;
 #[derive(Clone, PartialEq)]
 pub(crate) struct Nodes(Vec<NodeGroup>);
 
-/// Returns the command that fits assumed nodes to a manifest, unless they fit already.
+/// Returns the command that fits assumed nodes to workloads, each with its key, unless they fit already.
 ///
 /// They are fitted to new Deployments, and to the running version of one that gets more replicas. A new version has to do with what there is.
-pub(super) fn fit_to(manifest: &Manifest, cluster: &Cluster) -> Option<Command> {
+pub(super) fn fit_to(wanted: impl Iterator<Item = (String, Workload)>, cluster: &Cluster) -> Option<Command> {
     let before = Nodes::of(cluster).filter(Nodes::are_assumed)?;
-    let context = cluster.namespace_of_context();
     let mut workloads = running_workloads(cluster);
     let mut growing = Vec::new();
-    for object in manifest.objects() {
-        let Some(spec) = &object.pod_spec else { continue };
-        let (key, replicas) = (object.key(context), object.replicas.map_or(1, |(replicas, _)| replicas.max(0) as usize));
-        let workload = workloads.entry(key.clone()).or_insert_with(|| Workload::read(spec, 0));
+    for (key, wanted) in wanted {
+        let replicas = wanted.replicas;
+        let workload = workloads.entry(key.clone()).or_insert(Workload { replicas: 0, ..wanted });
         if workload.replicas < replicas {
             workload.replicas = replicas;
             growing.push(key);

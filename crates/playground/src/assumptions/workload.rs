@@ -17,7 +17,7 @@ pub(crate) struct Workload {
     pub(super) topology_keys: BTreeSet<String>,
     /// Two of its Pods may be unable to share a node, because of anti-affinity or a host port.
     pub(super) is_exclusive: bool,
-    min_domains: usize,
+    pub(super) min_domains: usize,
     /// The requests of one Pod, including `pods`. CPU is in thousandths.
     pub(super) requests: BTreeMap<String, i64>,
 }

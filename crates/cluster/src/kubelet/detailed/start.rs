@@ -37,7 +37,8 @@ pub(super) enum Start {
     Due(Option<SimTime>),
     Pulling(Pull),
     Creating(Creation),
-    PostStart,
+    /// The postStart hook runs.
+    InHook,
     /// The hook has failed, so the container is being stopped.
     Undoing,
     Done,
@@ -73,7 +74,7 @@ impl Container {
                 Start::Due(last_exit) => self.check_back_off(*last_exit, context).and_then(|()| self.find_image(failed_pulls, context)),
                 Start::Pulling(pull) => self.end_pull(*pull, failed_pulls, context),
                 Start::Creating(creation) => Ok(self.begin_run(creation.clone(), context)),
-                Start::PostStart => match self.end_hook(context) {
+                Start::InHook => match self.end_hook(context) {
                     None => return,
                     Some(true) => Ok(Start::Done),
                     Some(false) => {
@@ -179,7 +180,7 @@ impl Container {
         context.report(&self.spec, Reason::Normal("Created"), "Container created");
         context.report(&self.spec, Reason::Normal("Started"), "Container started");
         self.begin_hook(HookKind::PostStart, context.now);
-        if self.hook.is_some() { Start::PostStart } else { Start::Done }
+        if self.hook.is_some() { Start::InHook } else { Start::Done }
     }
 
     fn hook_error(&self, context: &Context<'_, '_>) -> StartError {
