@@ -96,7 +96,7 @@ test("a deadline ten minutes ahead leaves most of the chart to the rollout", asy
   const page = await openPage(t, site, { ...WINDOWS["1440x900"], saved: stuckExperiment(25) });
   const quiet = page.locator(".quiet button");
   await quiet.waitFor();
-  assert.match(await quiet.innerText(), /^9 min 3\d s\s+nothing happens$/);
+  assert.match(await quiet.innerText(), /^9 min 3\d s\s+same counts$/);
   const [chart, gap] = [await slider(page).boundingBox(), await quiet.boundingBox()];
   assert.ok(gap.x - chart.x > chart.width / 2 && gap.width < chart.width / 5, JSON.stringify([chart, gap]));
   await quiet.press("Enter");

@@ -18,7 +18,7 @@ fn quiet_time(axis: &TimeAxis, quiet: Quiet, act: &Callback<Action>) -> Html {
     html! {
         <div key={quiet.from} class={classes!("quiet", quiet.is_folded.then_some("folded"))} style={format!("--from:{from:.3};--room:{:.3}", to - from)}>
             <button type="button" aria-expanded={(!quiet.is_folded).to_string()} {title} onclick={fold}>
-                <b>{ duration(Duration::from_millis(quiet.length()), language()) }</b>{ " " }<span>{ t("nothing happens") }</span>
+                <b>{ duration(Duration::from_millis(quiet.length()), language()) }</b>{ " " }<span>{ t("same counts") }</span>
             </button>
         </div>
     }
