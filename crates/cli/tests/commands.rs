@@ -157,7 +157,8 @@ fn lint_prints_json() {
     let lint = |replicas: &str, line: &str, code| folder.pipe(&MANIFEST.replace("replicas: 3", replicas), line, code).values().remove(0);
     let invalid = lint("replicas: -1", "lint - -o json", 1);
     assert_keys(&invalid["errors"][0], "line column type field badValue detail message hint");
-    assert_keys(&invalid["notModelled"][0], "line column field message");
+    let gated = MANIFEST.replace("      containers:", "      schedulingGates: [{name: a}]\n      containers:");
+    assert_keys(&folder.pipe(&gated, "lint - -o json", 0).values()[0]["notModelled"][0], "line column field message");
     let misspelt = lint("repicas: 3", "lint - --output json", 1);
     assert_eq!(misspelt["positions"], json!([{"line": 8, "column": 3}]));
     assert_keys(&misspelt["hints"][0], "line column hint");
