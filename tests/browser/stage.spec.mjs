@@ -169,7 +169,7 @@ test("at the highest speed, an update of a thousand Pods plays to its end and st
   await page.getByRole("listbox", { name: "Pods of 1.9.1" }).locator('[data-state="available"][data-count="1000"]').waitFor();
   await page.locator(".why-head", { hasText: "complete" }).waitFor();
   assert.match(await page.locator(".clock .count").innerText(), /^action (\d+) of \1$/);
-  assert.match(await page.getByRole("timer").innerText(), /^0:1\d$/);
+  assert.match(await page.getByRole("timer").innerText(), /^0:05$/);
   assert.deepEqual(page.problems, []);
 });
 

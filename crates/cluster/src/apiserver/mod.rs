@@ -1,7 +1,7 @@
 //! The API server, the only writer of objects.
 //!
 //! Components of the cluster call it through `clients/`, kubectl through `request.rs`. A request is decoded and completed with defaults
-//! (`body.rs`), admitted and validated (`write.rs`), and stored. The change is added to a log, which components read through a [`Watch`].
+//! (`body.rs`), admitted and validated (`write.rs`), and stored. The change is added to a log, which components read through a `Watch`.
 
 mod admission;
 mod body;
