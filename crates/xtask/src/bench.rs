@@ -86,17 +86,17 @@ fn print_rollouts(native: &[Value], chromium: &[Value]) {
     for row in native.iter().filter(|row| row["pods"].is_number()) {
         let number = |key: &str| row[key].as_f64().unwrap_or(f64::NAN);
         let same = |other: &&Value| other["pods"] == row["pods"] && other["ready"] == row["ready"];
-        let in_page = chromium.iter().find(same).and_then(|other| other["milliseconds"].as_f64()).unwrap_or(f64::NAN);
         let milliseconds = number("milliseconds");
+        let in_page = chromium.iter().find(same).and_then(|other| other["milliseconds"].as_f64());
+        let in_page = in_page.map(|in_page| format!("{in_page:>12.1} {:>7.2}", in_page / milliseconds)).unwrap_or_default();
         println!(
-            "{:>7} {:<20} {:>9} {milliseconds:>11.1} {:>10.2} {:>16.1} {:>9.1} {in_page:>12.1} {:>7.2}",
+            "{:>7} {:<20} {:>9} {milliseconds:>11.1} {:>10.2} {:>16.1} {:>9.1} {in_page}",
             number("pods"),
             row["ready"].as_str().unwrap_or_default(),
             number("writes"),
             milliseconds * 1e3 / number("writes"),
             number("allocations") / number("pods"),
             number("peakBytes") / 1e6,
-            in_page / milliseconds,
         );
     }
 }
