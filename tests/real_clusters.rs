@@ -298,6 +298,30 @@ fn what_is_not_simulated_is_named_until_it_is() {
 }
 
 #[test]
+fn probes_of_healthy_pods_take_no_steps() {
+    let mut experiment = rolled_out(&web(10, "", LIVENESS));
+    wait(&mut experiment, 60);
+    let steps = experiment.branch().steps().len();
+    wait(&mut experiment, 3_000);
+    assert!(experiment.branch().steps().len() - steps <= 2, "only the progress deadline is checked");
+}
+
+#[test]
+fn pods_of_a_deleted_node_are_collected_and_replaced() {
+    for config in [ClusterConfig::default(), healthy_cluster()] {
+        let mut experiment = Experiment::new(config);
+        experiment.apply_manifest(web(3, "", ""));
+        wait(&mut experiment, 10);
+        experiment.apply(Command::Kubectl("kubectl delete node node-1".into()));
+        let on_it = |experiment: &Experiment| experiment.branch().cluster().store().pods().filter(|pod| pod.node_name == "node-1").count();
+        wait(&mut experiment, 30);
+        assert_eq!(on_it(&experiment), 1, "the node may still come back");
+        wait(&mut experiment, 60);
+        assert_eq!((on_it(&experiment), view(&experiment).available), (0, 3));
+    }
+}
+
+#[test]
 fn bad_descriptions_of_nodes_and_images_fail_with_their_place() {
     let cases = [
         ("nodes: [{cpu: 2}]", "5:11: missing key \"memory\""),

@@ -158,8 +158,7 @@ fn sentence(plan: &Plan, runs: &[Run]) -> Option<Block> {
 }
 
 fn footnote(plan: &Plan, text: Option<&str>) -> Option<Block> {
-    let lines = balance(&[Run::plain(text?)], BODY, plan.width - 2.0 * MARGIN, MOST_LINES_IF_NARROW);
-    Some(Block { height: lines.len() as f64 * LINE + 6.0, elements: write_lines(&lines, BODY, "soft", 11.0) })
+    sentence(plan, &[Run::plain(text?)])
 }
 
 fn write_lines(lines: &[Vec<Run>], font: Font, colour: &str, baseline: f64) -> Vec<Element> {
