@@ -1,4 +1,4 @@
-// What a forecast rests on: the folded line, changing an assumption, the cause of a stall and its fix.
+// The assumptions of a forecast: the folded line, changing an assumption, the cause of a stall and its fix.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 

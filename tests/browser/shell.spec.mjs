@@ -1,4 +1,4 @@
-// What index.html shows while the Wasm module is on its way: the heading, a picture of the first screen, and the progress.
+// While the Wasm module loads, index.html shows the heading, a picture of the first screen, and the progress.
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";

@@ -100,6 +100,11 @@ pub fn has_access_mode(claim: &Value, mode: &str) -> bool {
     claim.get("spec").is_some_and(|spec| spec.list("accessModes").iter().any(|other| other.as_str() == Some(mode)))
 }
 
+/// Returns whether several nodes can use a claim at once.
+pub fn is_shared_claim(claim: &Value) -> bool {
+    ["ReadWriteMany", "ReadOnlyMany"].iter().any(|mode| has_access_mode(claim, mode))
+}
+
 /// Returns the volumes that a container mounts, and all claims, which the scheduler checks even if none does.
 fn used_volumes(spec: &Value) -> impl Iterator<Item = &Value> {
     spec.list("volumes").iter().filter(|volume| is_mounted(spec, volume) || claim_of(volume).is_some())

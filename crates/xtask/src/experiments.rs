@@ -13,7 +13,7 @@ pub(crate) struct Differential {
     /// Path of the oracle's executable
     #[arg(long)]
     oracle: PathBuf,
-    /// Whether the scenarios are about rollouts or about the scheduler
+    /// The kind of scenarios to generate
     #[arg(long, default_value = "rollouts", value_parser = ["rollouts", "scheduling"])]
     kind: String,
     /// Number of scenarios

@@ -146,8 +146,7 @@ impl Lister<'_> {
 
     fn disk(&self, reference: &Reference) -> Option<Assumption> {
         let claim = reference.find(self.branch.cluster().store(), &self.d.metadata.namespace)?;
-        let is_shared = ["ReadWriteMany", "ReadOnlyMany"].iter().any(|mode| references::has_access_mode(claim, mode));
-        (references::has_access_mode(claim, "ReadWriteOnce") && !is_shared).then(|| Assumption {
+        (references::has_access_mode(claim, "ReadWriteOnce") && !references::is_shared_claim(claim)).then(|| Assumption {
             short: self.language.word("network disks").to_string(),
             text: self.language.say(
                 "The claim {} is bound at once, to a network disk that one node has at a time. If two Pods use it together, it is luck that they share a node.",

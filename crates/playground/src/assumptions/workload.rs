@@ -1,4 +1,4 @@
-//! What the Pods of a Deployment ask of nodes.
+//! Reads the labels, topology and room that the Pods of a Deployment need from nodes.
 
 use super::nodes::is_given;
 use rollscope_api::value::Value;

@@ -26,11 +26,11 @@ pub(crate) fn may_make_way(cluster: &Cluster, namespace: &str, replica_sets: &[R
     let is_coming = |rs: &ReplicaSetView| {
         let waiting = rs.pods.iter().filter(|pod| !is_past_obstacles(pod.state)).count();
         let blocked: usize = obstacles(cluster, namespace, rs).iter().map(|(_, count)| count).sum();
-        rs.is_new && (rs.count(PodState::Ready) > 0 || waiting > blocked)
+        rs.count(PodState::Ready) > 0 || waiting > blocked
     };
     let is_terminating =
         || cluster.store().pods().any(|pod| pod.metadata.deletion_timestamp.is_some() && !cluster.kubelets().is_down(&pod.node_name));
-    cluster.next_due() == Some(cluster.now()) || replica_sets.iter().any(is_coming) || is_terminating()
+    cluster.next_due() == Some(cluster.now()) || replica_sets.iter().filter(|rs| rs.is_new).any(is_coming) || is_terminating()
 }
 
 fn is_past_obstacles(state: PodState) -> bool {

@@ -1,4 +1,4 @@
-//! What a forecast rests on, and the changes that get a stuck rollout going.
+//! Collects the assumptions of a forecast, and searches for fixes while a rollout is stuck.
 
 use crate::engine::Engine;
 use crate::words::language;

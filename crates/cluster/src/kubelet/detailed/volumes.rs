@@ -7,7 +7,7 @@ use super::spec::PodPlan;
 use crate::apiserver::clients::{PodEvent, Reason};
 use crate::apiserver::store::{Key, key};
 use crate::object::Resource;
-use crate::references::{Reference, has_access_mode};
+use crate::references::{Reference, is_shared_claim};
 use crate::time::SimTime;
 use ecow::{EcoString, eco_format};
 use rollscope_api::meta::Uid;
@@ -127,9 +127,8 @@ fn obstacle(source: &Reference, context: &mut Context<'_, '_>) -> Option<Obstacl
         return Some(Obstacle::Missing(eco_format!("{} \"{}\" not found", source.resource.info().singular, source.name)));
     };
     if source.resource == Resource::PersistentVolumeClaims {
-        let is_shared = ["ReadWriteMany", "ReadOnlyMany"].iter().any(|mode| has_access_mode(object, mode));
         let volume = EcoString::from(object.get("spec").map_or("", |spec| spec.text("volumeName")));
-        return if is_shared { None } else { attach(&source.name, &volume, context) };
+        return if is_shared_claim(object) { None } else { attach(&source.name, &volume, context) };
     }
     let key = source.missing_key(object)?;
     Some(Obstacle::Missing(match source.resource {
