@@ -109,7 +109,7 @@ fn placeholders(text: &str) -> Vec<String> {
 /// Returns whether users read a literal.
 fn is_shown(file: &Path, before: &str, text: &str) -> bool {
     let within = |name: &str| file.components().any(|part| part.as_os_str() == name);
-    if file.ends_with("api/src/not_modelled.rs") {
+    if file.ends_with("api/src/not_modelled.rs") || file.ends_with("api/src/release/facts.rs") {
         // Unlike the names of fields, sentences contain spaces.
         return text.contains(' ') && !before.ends_with("expect(");
     }
@@ -135,7 +135,8 @@ fn is_prose(before: &str, text: &str) -> bool {
 #[test]
 fn every_text_is_translated_and_every_translation_is_used() {
     let root = files::root();
-    let mut paths = vec![root.join("crates/api/src/not_modelled.rs"), root.join("crates/api/src/hint.rs")];
+    let mut paths =
+        Vec::from(["not_modelled.rs", "hint.rs", "release.rs", "release/facts.rs"].map(|name| root.join("crates/api/src").join(name)));
     for folder in ["web/src", "crates/figure/src", "crates/kubectl/src", "crates/manifest/src", "crates/playground/src"] {
         paths.extend(files::with_extension(folder, "rs"));
     }

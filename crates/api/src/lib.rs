@@ -25,6 +25,7 @@ pub mod pod;
 pub mod pod_template_hash;
 pub mod qos;
 pub mod quantity;
+pub mod release;
 pub mod replica_set;
 pub mod schema;
 pub mod service;

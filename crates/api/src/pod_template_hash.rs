@@ -8,6 +8,7 @@
 mod go_dump;
 
 use crate::names::safe_encode_string;
+use crate::release::Release;
 use crate::value::Value;
 use std::fmt::{self, Write};
 
@@ -33,19 +34,24 @@ impl Write for Fnv1a32 {
     }
 }
 
+/// Computes the hash that a decoded and defaulted template has in 1.36.
+pub fn compute_hash(template: &Value, collision_count: Option<i32>) -> String {
+    compute_hash_in(Release::default(), template, collision_count)
+}
+
 /// Computes the hash of a decoded and defaulted template. Models `ComputeHash`.
 ///
 /// `None` and `Some(0)` give different hashes: a collision count is hashed only if it is set.
-pub fn compute_hash(template: &Value, collision_count: Option<i32>) -> String {
+pub fn compute_hash_in(release: Release, template: &Value, collision_count: Option<i32>) -> String {
     let empty = Value::default();
     let part = |key: &str| template.get(key).unwrap_or(&empty);
-    compute_hash_of_parts(part("metadata"), part("spec"), collision_count)
+    compute_hash_of_parts(release, part("metadata"), part("spec"), collision_count)
 }
 
-/// Like `compute_hash`, for callers that store the two fields of a template separately.
-pub fn compute_hash_of_parts(metadata: &Value, spec: &Value, collision_count: Option<i32>) -> String {
+/// Like `compute_hash_in`, for callers that store the two fields of a template separately.
+pub fn compute_hash_of_parts(release: Release, metadata: &Value, spec: &Value, collision_count: Option<i32>) -> String {
     let mut hasher = Fnv1a32::new();
-    go_dump::write_template(metadata, spec, &mut hasher).expect("hashing cannot fail");
+    go_dump::write_template(release, metadata, spec, &mut hasher).expect("hashing cannot fail");
     if let Some(count) = collision_count {
         // Upstream writes an 8-byte buffer but fills only the first 4 bytes.
         hasher.write_bytes(&count.to_le_bytes());
@@ -54,12 +60,17 @@ pub fn compute_hash_of_parts(metadata: &Value, spec: &Value, collision_count: Op
     safe_encode_string(&hasher.0.to_string())
 }
 
-/// Returns the text that is hashed.
+/// Returns the text that 1.36 hashes.
 pub fn dump(template: &Value) -> String {
+    dump_in(Release::default(), template)
+}
+
+/// Returns the text that is hashed. It names every field, so a release with a new field has new hashes.
+pub fn dump_in(release: Release, template: &Value) -> String {
     let empty = Value::default();
     let part = |key: &str| template.get(key).unwrap_or(&empty);
     let mut out = String::new();
-    go_dump::write_template(part("metadata"), part("spec"), &mut out).expect("writing to a String cannot fail");
+    go_dump::write_template(release, part("metadata"), part("spec"), &mut out).expect("writing to a String cannot fail");
     out
 }
 

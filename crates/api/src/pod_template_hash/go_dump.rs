@@ -5,18 +5,20 @@
 //! that is not zero.
 
 use crate::quantity::Quantity;
+use crate::release::{FieldChange, Release};
 use crate::schema::{Struct, Type, pod_template_spec};
 use crate::value::{Data, Value};
 use std::fmt::{Result, Write};
 
-pub(super) fn write_template(metadata: &Value, spec: &Value, out: &mut impl Write) -> Result {
+pub(super) fn write_template(release: Release, metadata: &Value, spec: &Value, out: &mut impl Write) -> Result {
+    let changes: &Vec<&FieldChange> = &release.field_changes().collect();
     let structure = pod_template_spec();
     write!(out, "({}){{", structure.go)?;
     for (i, field) in structure.fields.iter().enumerate() {
         separate(i, out)?;
         write!(out, "{}:", field.name)?;
         let member = if field.json == "metadata" { metadata } else { spec };
-        write_typed(&field.kind, Some(member), out)?;
+        write_typed(&field.kind, Some(member), changes, out)?;
     }
     out.write_str("}")
 }
@@ -26,11 +28,11 @@ fn separate(index: usize, out: &mut impl Write) -> Result {
 }
 
 /// Writes a value with its type in front.
-fn write_typed(kind: &Type, value: Option<&Value>, out: &mut impl Write) -> Result {
+fn write_typed(kind: &Type, value: Option<&Value>, changes: &[&FieldChange], out: &mut impl Write) -> Result {
     out.write_str("(")?;
     type_name(kind, out)?;
     out.write_str(")")?;
-    write_untyped(kind, value, out)
+    write_untyped(kind, value, changes, out)
 }
 
 fn type_name(kind: &Type, out: &mut impl Write) -> Result {
@@ -50,17 +52,17 @@ fn type_name(kind: &Type, out: &mut impl Write) -> Result {
 }
 
 /// Writes a value without its type.
-fn write_untyped(kind: &Type, value: Option<&Value>, out: &mut impl Write) -> Result {
+fn write_untyped(kind: &Type, value: Option<&Value>, changes: &[&FieldChange], out: &mut impl Write) -> Result {
     let value = value.filter(|value| !value.is_null());
     match kind {
         Type::Scalar(..) => scalar(kind, value, out),
-        Type::Struct(inner) => structure(inner, value, out),
+        Type::Struct(inner) => structure(inner, value, changes, out),
         Type::Quantity => quantity(value, out),
         Type::IntOrString => int_or_string(value, out),
         Type::Time => out.write_str("{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}"),
         Type::Open => out.write_str("{Raw:([]uint8)<nil>}"),
         Type::Pointer(_) | Type::Slice(_) | Type::Map(..) if value.is_none() => out.write_str("<nil>"),
-        Type::Pointer(inner) => write_untyped(inner, value, out),
+        Type::Pointer(inner) => write_untyped(inner, value, changes, out),
         Type::Slice(item) => {
             let items = value.map(Value::items).unwrap_or_default();
             // The API server stores an empty list as nil, so the controller never sees one.
@@ -70,7 +72,7 @@ fn write_untyped(kind: &Type, value: Option<&Value>, out: &mut impl Write) -> Re
             out.write_str("[")?;
             for (i, element) in items.iter().enumerate() {
                 separate(i, out)?;
-                write_untyped(item, Some(element), out)?;
+                write_untyped(item, Some(element), changes, out)?;
             }
             out.write_str("]")
         }
@@ -81,7 +83,7 @@ fn write_untyped(kind: &Type, value: Option<&Value>, out: &mut impl Write) -> Re
             for (i, (key, element)) in members.iter().enumerate() {
                 separate(i, out)?;
                 write!(out, "{key}:")?;
-                write_untyped(item, Some(element), out)?;
+                write_untyped(item, Some(element), changes, out)?;
             }
             out.write_str("]")
         }
@@ -100,15 +102,23 @@ fn scalar(kind: &Type, value: Option<&Value>, out: &mut impl Write) -> Result {
     }
 }
 
-fn structure(structure: &Struct, value: Option<&Value>, out: &mut impl Write) -> Result {
+fn structure(structure: &Struct, value: Option<&Value>, changes: &[&FieldChange], out: &mut impl Write) -> Result {
     out.write_str("{")?;
-    for (i, field) in structure.fields.iter().enumerate() {
+    let changed = || changes.iter().filter(|change| change.structure == structure.go);
+    let fields = structure.fields.iter().filter(|field| !changed().any(|change| change.name == field.name));
+    for (i, field) in fields.enumerate() {
         separate(i, out)?;
         out.write_str(field.name)?;
         out.write_str(":")?;
         // The fields of an embedded struct belong to the parent object in JSON.
         let member = if field.inline { value } else { value.and_then(|value| value.get(field.json)) };
-        write_typed(&field.kind, member, out)?;
+        write_typed(&field.kind, member, changes, out)?;
+        // The fields that the schema lacks are behind feature gates, so the API server drops their values.
+        for change in changed() {
+            if let Some((go, _)) = change.added.filter(|(_, after)| *after == field.name) {
+                write!(out, " {}:({go})<nil>", change.name)?;
+            }
+        }
     }
     out.write_str("}")
 }

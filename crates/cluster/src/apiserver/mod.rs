@@ -29,12 +29,14 @@ use crate::object::{Kind, Object, Resource, Unstructured};
 use crate::time::SimTime;
 use events::EventNames;
 use pods::PreparedSpecs;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use std::rc::Rc;
 use store::{Change, Key, Store};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ApiServer {
+    release: Release,
     /// Checks and completes new Pods as a real cluster does, and shows the usage of quotas. The recorded clusters do neither.
     is_detailed: bool,
     now: SimTime,
@@ -54,8 +56,12 @@ pub(crate) struct ApiServer {
 pub(crate) struct Watch(u64);
 
 impl ApiServer {
-    pub(crate) fn new(is_detailed: bool) -> ApiServer {
-        ApiServer { is_detailed, ..ApiServer::default() }
+    pub(crate) fn new(release: Release, is_detailed: bool) -> ApiServer {
+        ApiServer { release, is_detailed, ..ApiServer::default() }
+    }
+
+    pub(crate) fn release(&self) -> Release {
+        self.release
     }
 
     /// Returns an object as clients see it.

@@ -4,11 +4,14 @@ use crate::kubelet::{ImageBehaviour, MainContainer};
 use rollscope_api::limits::Limits;
 use rollscope_api::meta::Labels;
 use rollscope_api::node::{ResourceList, Taint};
+use rollscope_api::release::Release;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterConfig {
+    /// The release of the API server, the controllers and kubectl.
+    pub release: Release,
     /// Nodes are named `node-1`, `node-2`, …
     pub nodes: u32,
     /// Describes the nodes in order of number. If it is empty, they have room for anything and get Pods in turn.
@@ -70,6 +73,7 @@ impl ClusterConfig {
 impl Default for ClusterConfig {
     fn default() -> ClusterConfig {
         ClusterConfig {
+            release: Release::default(),
             nodes: 3,
             node_groups: Vec::new(),
             kubelet: KubeletModel::Simple,

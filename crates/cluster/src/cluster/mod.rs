@@ -25,6 +25,7 @@ use crate::scheduler::Scheduler;
 use crate::time::SimTime;
 use crate::traffic::{Backend, Traffic};
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Release;
 use std::cell::Cell;
 
 /// A cluster at one moment. A clone is cheap, because it shares all objects.
@@ -55,7 +56,7 @@ pub struct Cluster {
 impl Cluster {
     /// Creates a cluster at time zero with its nodes and namespaces.
     pub fn new(config: &ClusterConfig) -> Cluster {
-        let server = ApiServer::new(config.is_detailed());
+        let server = ApiServer::new(config.release, config.is_detailed());
         let mut cluster = Cluster {
             context_namespace: String::new(),
             objects_read: Cell::default(),
@@ -84,6 +85,10 @@ impl Cluster {
     /// Returns the namespace of kubectl commands that do not name one.
     pub fn namespace_of_context(&self) -> &str {
         if self.context_namespace.is_empty() { "default" } else { &self.context_namespace }
+    }
+
+    pub fn release(&self) -> Release {
+        self.server.release()
     }
 
     pub fn now(&self) -> SimTime {

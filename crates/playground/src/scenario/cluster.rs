@@ -1,4 +1,4 @@
-//! Reads and writes the member `cluster` of a scenario: its nodes, its kubelet and its images.
+//! Reads and writes the member `cluster` of a scenario: its release, its nodes, its kubelet and its images.
 
 use super::image::{fit_to_kubelet, image_text, read_image};
 use super::parse::{ScenarioError, document, duration, fail, fail_key, object, one_of, text_of};
@@ -9,6 +9,7 @@ use rollscope_api::meta::Labels;
 use rollscope_api::names::{is_label_key, is_label_value};
 use rollscope_api::node::{ResourceList, Taint};
 use rollscope_api::quantity::{Format, Quantity};
+use rollscope_api::release::Release;
 use rollscope_api::value::{Data, Map, Value};
 use rollscope_cluster::cluster::{ClusterConfig, KubeletModel, NodeGroup};
 use rollscope_cluster::kubelet::MainContainer;
@@ -23,8 +24,9 @@ pub(crate) fn parse_cluster(text: &str) -> Result<ClusterConfig, ScenarioError> 
 }
 
 pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError> {
-    let members = object(value, &[], &["nodes", "kubelet", "images", "initContainers", "mainContainer", "seed"])?;
-    let mut config = ClusterConfig::default();
+    let members = object(value, &[], &["release", "nodes", "kubelet", "images", "initContainers", "mainContainer", "seed"])?;
+    let release = members.get("release").map(read_release).transpose()?.unwrap_or_default();
+    let mut config = ClusterConfig { release, ..ClusterConfig::default() };
     match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
         Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes, &OWN_NODE_LABELS)?),
         Some((_, &Data::Int(count @ 0..))) if count <= i64::from(MAX_NODES) => config.nodes = count as u32,
@@ -57,13 +59,20 @@ pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError
     Ok(config)
 }
 
+/// Reads a release with or without quotes: YAML takes `1.33` for a number.
+fn read_release(value: &Value) -> Result<Release, ScenarioError> {
+    scalar_text(value).parse().or_else(|unknown: Hint| fail(value, unknown))
+}
+
 /// Returns the members of `cluster` with their values as JSON, except for the images.
 pub(super) fn settings(config: &ClusterConfig) -> Vec<(&'static str, String)> {
     let nodes = match config.has_capacity() {
         true => node_groups_text(&config.node_groups),
         false => config.nodes.to_string(),
     };
-    let mut settings = vec![("nodes", nodes), ("seed", config.seed.to_string())];
+    // Without the key, earlier versions of Rollscope can read the file too. With it, they refuse it instead of running 1.36.
+    let mut settings = Vec::from_iter((config.release != Release::default()).then(|| ("release", quoted(config.release.name()))));
+    settings.extend([("nodes", nodes), ("seed", config.seed.to_string())]);
     settings.extend((config.main_container == MainContainer::Named).then(|| ("mainContainer", quoted("named"))));
     settings.extend(config.is_detailed().then(|| ("kubelet", quoted("detailed"))));
     settings.extend(config.init_containers.map(|time| ("initContainers", quoted(&format_duration(time)))));

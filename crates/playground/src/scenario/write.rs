@@ -28,7 +28,7 @@ impl Scenario {
         let Scenario { name, about, config, steps, until, view } = self;
         let mut out = format!("scenario: v1\nname: {}\nabout: {}\ncluster:\n", quoted(name), quoted(about));
         // Words need no quotes in YAML.
-        let plain = |value: &String| if value.starts_with('"') { value.replace('"', "") } else { value.clone() };
+        let plain = |value: &String| if value.starts_with('"') && !value.contains('.') { value.replace('"', "") } else { value.clone() };
         settings(config).iter().for_each(|(key, value)| out.push_str(&format!("  {key}: {}\n", plain(value))));
         out.push_str(if config.images.is_empty() { "" } else { "  images:\n" });
         for (name, image) in &config.images {

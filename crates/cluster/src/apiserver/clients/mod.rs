@@ -27,6 +27,7 @@ use crate::object::{Kind, Resource};
 use ecow::EcoString;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::{ObjectMeta, OwnerReference, Uid};
+use rollscope_api::release::Release;
 use std::rc::Rc;
 
 /// The type and the reason of an Event.
@@ -55,6 +56,10 @@ pub(crate) struct Session {
 impl<'a> Connection<'a> {
     pub(crate) fn new(server: &'a mut ApiServer, session: &'a mut Session, after_write: &'a mut dyn FnMut(&mut ApiServer)) -> Self {
         Connection { server, session, after_write }
+    }
+
+    pub(crate) fn release(&self) -> Release {
+        self.server.release
     }
 
     /// Sends a request. Fails if the controller has crashed.

@@ -13,6 +13,7 @@ use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::generate_replica_set_name;
 use rollscope_api::pod::PodTemplateSpec;
 use rollscope_api::pod_template_hash::compute_hash_of_parts;
+use rollscope_api::release::Release;
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
 use std::rc::Rc;
 
@@ -20,9 +21,13 @@ use std::rc::Rc;
 const HISTORY_LIMIT_CHARS: usize = 2000;
 
 /// Returns a ReplicaSet for the Deployment's template. Its name contains the hash of the template, so no second one can be created.
-pub(super) fn create(deployment: &Deployment, replica_sets: &ReplicaSets) -> Result<(ReplicaSet, Vec<DeploymentDecision>), String> {
+pub(super) fn create(
+    release: Release,
+    deployment: &Deployment,
+    replica_sets: &ReplicaSets,
+) -> Result<(ReplicaSet, Vec<DeploymentDecision>), String> {
     let (spec, collision_count) = (&deployment.spec, deployment.status.collision_count);
-    let hash = compute_hash_of_parts(&spec.template.metadata.to_value(), spec.template.spec.value(), collision_count);
+    let hash = compute_hash_of_parts(release, &spec.template.metadata.to_value(), spec.template.spec.value(), collision_count);
     let (mut template, mut selector) = (PodTemplateSpec::clone(&spec.template), LabelSelector::clone(&spec.selector));
     template.metadata.label(POD_TEMPLATE_HASH, hash.as_str());
     selector.match_labels.insert(POD_TEMPLATE_HASH.to_string(), hash.clone());

@@ -187,7 +187,8 @@ impl<'a, 'server> Sync<'a, 'server> {
         if self.replica_sets.new.is_some() {
             return Ok(());
         }
-        let (new, decisions) = new_replica_set::create(&self.deployment, &self.replica_sets).map_err(SyncError::Other)?;
+        let (new, decisions) =
+            new_replica_set::create(self.client.0.release(), &self.deployment, &self.replica_sets).map_err(SyncError::Other)?;
         self.decisions.extend(decisions);
         let (key, size) = (new.metadata.key(), SizeChange { from: 0, ..SizeChange::of(&new, new.spec.replicas) });
         let Some(created) = self.client.create_replica_set(new)? else {
