@@ -3,6 +3,7 @@
 mod api_input;
 mod compat;
 mod courses;
+mod dump_reader;
 mod experiment;
 mod explain_moments;
 mod explain_next;
