@@ -23,6 +23,7 @@ mod link;
 mod lint;
 mod live_objects;
 mod manifest_completion;
+mod measure;
 mod parity;
 mod pasted_manifests;
 mod pictures;

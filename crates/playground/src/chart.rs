@@ -86,6 +86,11 @@ pub fn chart(samples: &[Rc<Sample>], key: &str) -> Chart {
     for sample in &samples[first.saturating_sub(1)..] {
         let found = sample.deployment(key);
         let (deployment, is_rolling) = (found.unwrap_or(&missing), found.is_some_and(|deployment| !deployment.complete));
+        // A Pod that is ready but not yet available changes no curve.
+        if deployment.ready != before.ready && *before == (DeploymentSample { ready: before.ready, ..deployment.clone() }) {
+            before = deployment;
+            continue;
+        }
         let turns = [
             (is_rolling && !was_rolling, &mut chart.starts),
             (deployment.complete && !before.complete, &mut chart.completions),

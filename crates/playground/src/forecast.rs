@@ -51,7 +51,6 @@ pub fn forecast(samples: &[Rc<Sample>], key: &str, from: SimTime, known_until: O
     let complete_before = past.iter().rev().take_while(|sample| is_complete && sample.deployment(key).is_some_and(|d| d.complete));
     let first_up = deployments.iter().position(|(_, sample)| !sample.coming_up);
     let (below_floor, below_at) = lowest_below_floor(&deployments);
-    let (lowest_at, lowest) = deployments.iter().min_by_key(|(_, sample)| sample.available)?;
     let complete_at = complete_before.last().map(|sample| sample.at).or(measured.completed_at);
     let last = incomplete_times(samples, key).pop();
     let later = |at: &SimTime| *at > from;
@@ -61,10 +60,10 @@ pub fn forecast(samples: &[Rc<Sample>], key: &str, from: SimTime, known_until: O
         is_recovery: last.is_some_and(|last| !last.is_rollout),
         takes: last.and_then(|last| last.takes()),
         most_pods: measured.most_pods,
-        most_with_terminating: deployments.iter().map(|(_, sample)| sample.pods + sample.terminating).max()?,
+        most_with_terminating: measured.most_with_terminating,
         least_available: measured.fewest_available,
-        lowest_available: lowest.available,
-        lowest_at: Some(*lowest_at).filter(later),
+        lowest_available: measured.lowest_available,
+        lowest_at: Some(measured.lowest_at).filter(later),
         up_at: first_up.filter(|&index| index > 0).map(|index| (deployments[index].0, deployments[index].1.available)),
         most_available: deployments.iter().map(|(_, sample)| sample.available).max()?,
         below_floor,

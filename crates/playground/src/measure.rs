@@ -1,35 +1,172 @@
-//! Measures a rollout in a run, without drawing it.
+//! The one measure of a run, for forecasts, lessons, comparisons and plans.
 //!
-//! A run is given by its Pod counts: `Branch::samples`, or those that a `Series` has recorded of a `Simulation`.
+//! A run is given by its Pod counts: `Branch::samples`, or those that [`measure`] records of a `Simulation` without history.
 
-use crate::series::{DeploymentSample, Sample};
+mod run;
+mod stuck;
+
+pub use crate::series::Amounts;
+pub use run::{Until, measure};
+pub use stuck::Stuck;
+
+use crate::series::{DeploymentSample, Sample, add_amounts};
 use rollscope_cluster::time::SimTime;
 use std::rc::Rc;
 use std::time::Duration;
 
-/// The main figures of one Deployment in a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The figures of a run between two times.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Measurement {
+    pub from: SimTime,
+    pub until: SimTime,
     /// When the rollout completed. `None` if it is not complete at the end of the run.
     pub completed_at: Option<SimTime>,
+    /// When it first exceeded its progress deadline, which makes `kubectl rollout status` fail.
+    pub late_at: Option<SimTime>,
     /// The most Pods at once, without terminating ones.
     pub most_pods: u32,
+    pub most_with_terminating: u32,
     /// The fewest available Pods since the first ones came up. `None` if they have not.
     pub fewest_available: Option<u32>,
+    /// The fewest available Pods, even while the first ones are coming up.
+    pub lowest_available: u32,
+    /// When `lowest_available` is first reached.
+    pub lowest_at: SimTime,
+    /// The sum of all times with only `lowest_available` Pods.
+    pub lowest_for: Duration,
+    /// The requests of all Pods right before `from`.
+    pub requested_before: Amounts,
+    /// The peaks of CPU and of memory, with pending and terminating Pods. They may be at different times.
+    pub most_requested: Amounts,
+    /// Progress is what restarts the progress deadline: a new ReplicaSet, more new, ready or available Pods, or fewer old ones.
+    pub longest_without_progress: Duration,
+    /// Rounded, but never to 0. `None` if no Service gets requests, or if only Pods were counted.
+    pub failed_requests: Option<u32>,
+}
+
+/// The Pods that are counted.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Scope<'a> {
+    /// By `namespace/name`.
+    Deployment(&'a str),
+    /// All Deployments together.
+    All,
 }
 
 impl Measurement {
     /// Measures the Deployment `key` (`namespace/name`). Returns `None` if it does not exist during the run.
     pub fn of(run: &[Rc<Sample>], key: &str) -> Option<Measurement> {
-        let deployments: Vec<(SimTime, &DeploymentSample)> = samples_of(run, key).collect();
-        let exists_at_end = run.last()?.deployment(key).is_some();
-        let complete_at_end = deployments.iter().rev().take_while(|(_, sample)| exists_at_end && sample.complete);
-        Some(Measurement {
-            completed_at: complete_at_end.last().map(|(at, _)| *at),
-            most_pods: deployments.iter().map(|(_, sample)| sample.pods).max()?,
-            fewest_available: deployments.iter().filter(|(_, sample)| !sample.coming_up).map(|(_, sample)| sample.available).min(),
-        })
+        Measurement::between(run, Scope::Deployment(key), run.first()?.at, run.last()?.at)
     }
+
+    /// Counts Pods from the end of the instant `from` on. Returns `None` if there is nothing to count.
+    pub(crate) fn between(run: &[Rc<Sample>], scope: Scope<'_>, from: SimTime, until: SimTime) -> Option<Measurement> {
+        let before = run[..run.partition_point(|sample| sample.at < from)].last().and_then(|sample| scope.count(sample));
+        let requested_before = before.map_or([0; 2], |counts| counts.requested);
+        let mut measured = Measurement { from, until, requested_before, lowest_available: u32::MAX, ..Measurement::default() };
+        let within = samples_from(run, from);
+        let within = &within[..within.partition_point(|sample| sample.at <= until)];
+        let (mut last, mut waits_since) = (None::<Counts>, None);
+        for (index, sample) in within.iter().enumerate() {
+            let (at, end) = (sample.at.max(from), within.get(index + 1).map_or(until, |next| next.at));
+            let Some(counts) = scope.count(sample) else {
+                (measured.completed_at, waits_since) = (None, None);
+                continue;
+            };
+            measured.add(&counts, at, end);
+            let still_waits = last.is_some_and(|last| !counts.is_ahead_of(&last));
+            waits_since = (!counts.complete).then(|| waits_since.filter(|_| still_waits).unwrap_or(at));
+            let waited = waits_since.map_or(Duration::ZERO, |since| end.since(since));
+            measured.longest_without_progress = measured.longest_without_progress.max(waited);
+            last = Some(counts);
+        }
+        last.map(|_| measured)
+    }
+
+    /// Returns the time from `from` until the rollout is complete.
+    pub fn takes(&self) -> Option<Duration> {
+        self.completed_at.map(|at| at.since(self.from))
+    }
+
+    /// Returns how much more the Pods request at the peak than before.
+    pub fn extra(&self) -> Amounts {
+        [0, 1].map(|resource| self.most_requested[resource].saturating_sub(self.requested_before[resource]).max(0))
+    }
+
+    /// Adds counts that hold from `at` to `end`.
+    fn add(&mut self, counts: &Counts, at: SimTime, end: SimTime) {
+        self.completed_at = counts.complete.then(|| self.completed_at.unwrap_or(at));
+        self.late_at = self.late_at.or(counts.is_late.then_some(at));
+        self.most_pods = self.most_pods.max(counts.pods);
+        self.most_with_terminating = self.most_with_terminating.max(counts.pods + counts.terminating);
+        self.most_requested = [0, 1].map(|resource| self.most_requested[resource].max(counts.requested[resource]));
+        if !counts.coming_up {
+            self.fewest_available = Some(self.fewest_available.map_or(counts.available, |fewest| fewest.min(counts.available)));
+        }
+        if counts.available < self.lowest_available {
+            (self.lowest_available, self.lowest_at, self.lowest_for) = (counts.available, at, Duration::ZERO);
+        }
+        if counts.available == self.lowest_available {
+            self.lowest_for += end.since(at);
+        }
+    }
+}
+
+/// The numbers of a sample that are measured, added up over a scope.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    pods: u32,
+    /// Pods of the new ReplicaSet.
+    updated: u32,
+    /// Of the new ReplicaSet, once it has Pods.
+    revision: u32,
+    ready: u32,
+    available: u32,
+    terminating: u32,
+    requested: Amounts,
+    complete: bool,
+    is_late: bool,
+    coming_up: bool,
+}
+
+impl Scope<'_> {
+    fn count(self, sample: &Sample) -> Option<Counts> {
+        let nothing = Counts { complete: !sample.deployments.is_empty(), ..Counts::default() };
+        match self {
+            Scope::Deployment(key) => Some(nothing.with(sample.deployment(key)?)),
+            Scope::All => Some(sample.deployments.iter().fold(nothing, |sum, deployment| sum.with(deployment))),
+        }
+    }
+}
+
+impl Counts {
+    fn with(self, deployment: &DeploymentSample) -> Counts {
+        let new = deployment.replica_sets.iter().find(|rs| rs.is_new);
+        Counts {
+            pods: self.pods + deployment.pods,
+            updated: self.updated + new.map_or(0, |rs| rs.pods),
+            revision: self.revision.saturating_add(new.map_or(0, |rs| rs.revision)),
+            ready: self.ready + deployment.ready,
+            available: self.available + deployment.available,
+            terminating: self.terminating + deployment.terminating,
+            requested: add_amounts(self.requested, deployment.requested),
+            complete: self.complete && deployment.complete,
+            is_late: self.is_late || deployment.is_late,
+            coming_up: self.coming_up || deployment.coming_up,
+        }
+    }
+
+    /// Follows `DeploymentProgressing`, but counts the Pods themselves, as the status may be behind.
+    fn is_ahead_of(&self, before: &Counts) -> bool {
+        let numbers = |counts: &Counts| [counts.revision, counts.updated, counts.ready, counts.available];
+        let has_fewer_old = self.pods - self.updated < before.pods - before.updated;
+        has_fewer_old || numbers(self).into_iter().zip(numbers(before)).any(|(now, before)| now > before)
+    }
+}
+
+/// Returns the samples from a time on, beginning with the one that holds at that time.
+pub(crate) fn samples_from(samples: &[Rc<Sample>], from: SimTime) -> &[Rc<Sample>] {
+    &samples[samples.partition_point(|sample| sample.at <= from).saturating_sub(1)..]
 }
 
 /// A time in which a Deployment is not complete.

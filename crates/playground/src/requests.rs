@@ -125,6 +125,13 @@ impl Losses {
     }
 }
 
+/// Adds up the requests that fail in the flows of some Services. `None` if none of them gets requests.
+pub(crate) fn failed_requests(services: &mut dyn Iterator<Item = &[Rc<Flow>]>, from: SimTime, until: SimTime) -> Option<u32> {
+    let with_requests = services.filter(|flows| flows.iter().any(|flow| flow.requests_per_second > 0));
+    let failed = with_requests.map(|flows| Losses::of(flows, from, until).failed()).reduce(|sum, failed| sum + failed)?;
+    Some(whole_requests(failed) as u32)
+}
+
 /// Rounds a number of requests, but never to 0.
 pub(crate) fn whole_requests(requests: f64) -> f64 {
     if requests > 0.0 { requests.round().max(1.0) } else { 0.0 }

@@ -4,12 +4,18 @@ mod counter;
 
 use crate::rollout::is_complete;
 use counter::PodCounter;
+use rollscope_api::node::ResourceList;
+use rollscope_api::pod::Pod;
 use rollscope_cluster::apiserver::store::{Change, Key};
 use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::resources::pod_resources;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::traffic::Flow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+
+/// Thousandths of a core, and bytes.
+pub type Amounts = [i64; 2];
 
 /// The Pods of all Deployments at the end of an instant. Holds until the next sample.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,9 +30,13 @@ pub struct DeploymentSample {
     /// `namespace/name`.
     pub key: String,
     pub available: u32,
+    /// Includes the available Pods, and those that wait for `minReadySeconds`.
+    pub ready: u32,
     /// Pods that are not terminating.
     pub pods: u32,
     pub terminating: u32,
+    /// The requests of all Pods, including pending and terminating ones.
+    pub requested: Amounts,
     /// The fewest available Pods that the controller allows during a rollout. `None` for Recreate.
     pub floor: Option<u32>,
     /// The most Pods that the controller allows during a rollout. `None` for Recreate.
@@ -68,6 +78,18 @@ impl Sample {
     fn shared(&self, key: &str) -> Option<&Rc<DeploymentSample>> {
         self.deployments.get(self.deployments.binary_search_by(|deployment| deployment.key.as_str().cmp(key)).ok()?)
     }
+}
+
+pub(crate) fn amounts(list: &ResourceList) -> Amounts {
+    [list.get("cpu").map_or(0, |cpu| cpu.milli_value()), list.get("memory").map_or(0, |memory| memory.value())]
+}
+
+pub(crate) fn requests(pod: &Pod) -> Amounts {
+    amounts(&pod_resources(pod.spec.value(), "requests"))
+}
+
+pub(crate) fn add_amounts(a: Amounts, b: Amounts) -> Amounts {
+    [a[0].saturating_add(b[0]), a[1].saturating_add(b[1])]
 }
 
 /// Returns whether the rollout of the Deployment `key` is complete now. Unlike samples, this also works in the middle of an instant.

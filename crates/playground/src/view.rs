@@ -29,6 +29,7 @@ pub use crate::format::{clock, decimal, duration, thousands};
 pub use crate::pod_state::PodState;
 pub use crate::rollout::version;
 pub use crate::scenario::Subject;
+pub use crate::series::Amounts;
 pub use containers::{ContainerView, ContainersView, Span, SpanKind};
 pub use detail::{Detail, OriginView, Turn, detail};
 pub use node_detail::NodeDetail;
@@ -38,7 +39,7 @@ pub use rollscope_cluster::cluster::ClusterConfig;
 pub use rollscope_cluster::kubelet::{Delay, Exit, ImageBehaviour};
 pub use rollscope_cluster::time::SimTime;
 pub use rollscope_cluster::trace::{Step, StepKind};
-pub use room::{Amounts, NodeRoom, Owner, RoomView, amount_text};
+pub use room::{NodeRoom, Owner, RoomView, amount_text};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {

@@ -1,9 +1,10 @@
-//! Measures a rollout as the questions and goals of lessons define it. Counts the Pods of all Deployments together.
+//! Chooses the part of a run that the questions and goals of lessons measure. They count the Pods of all Deployments together.
 
 use super::measure::{Measure, Value};
 use crate::branch::{Branch, HORIZON};
-use crate::requests::{Losses, whole_requests};
-use crate::series::{DeploymentSample, Sample};
+use crate::measure::{Measurement, Scope, samples_from};
+use crate::requests::failed_requests;
+use crate::series::Sample;
 use rollscope_cluster::time::SimTime;
 use std::rc::Rc;
 use std::time::Duration;
@@ -42,17 +43,14 @@ impl Measurements {
     pub fn of_rollout(branch: &Branch, start: Start) -> Option<Measurements> {
         let changes = Changes::since(branch, start)?;
         let until = changes.complete_at.unwrap_or(changes.last + HORIZON);
-        // The last old Pods lose their requests after the rollout is complete.
-        let failed_requests = failed_requests(branch, changes.first, changes.last + HORIZON);
-        Some(Measurements { failed_requests, ..count(branch.samples(), changes.first, until, changes.complete_after()) })
+        Some(count(branch, changes.first, until, Some(&changes)))
     }
 
     /// Measures everything from `start` on, including what happens after the rollout is complete.
     pub fn since(branch: &Branch, start: Start) -> Measurements {
         let changes = Changes::since(branch, start);
         let until = changes.as_ref().map_or(start.at, |changes| changes.last) + HORIZON;
-        let counts = count(branch.samples(), start.at, until, changes.and_then(|changes| changes.complete_after()));
-        Measurements { failed_requests: failed_requests(branch, start.at, until), ..counts }
+        count(branch, start.at, until, changes.as_ref())
     }
 
     pub fn value(&self, measure: Measure) -> Value {
@@ -105,25 +103,15 @@ pub(super) fn is_complete(sample: &Sample) -> bool {
     !sample.deployments.is_empty() && sample.deployments.iter().all(|deployment| deployment.complete)
 }
 
-/// Returns the samples from a time on, beginning with the one that holds at that time.
-fn samples_from(samples: &[Rc<Sample>], from: SimTime) -> &[Rc<Sample>] {
-    &samples[samples.partition_point(|sample| sample.at <= from).saturating_sub(1)..]
-}
-
-fn count(samples: &[Rc<Sample>], from: SimTime, until: SimTime, complete_after: Option<Duration>) -> Measurements {
-    let samples = || samples_from(samples, from).iter().take_while(|sample| sample.at <= until);
-    let total = |sample: &Rc<Sample>, count: fn(&DeploymentSample) -> u32| {
-        sample.deployments.iter().map(|deployment| count(deployment)).sum::<u32>()
-    };
+fn count(branch: &Branch, from: SimTime, until: SimTime, changes: Option<&Changes>) -> Measurements {
+    let measured = Measurement::between(branch.samples(), Scope::All, from, until).unwrap_or_default();
+    // The last old Pods lose their requests after the rollout is complete.
+    let requests_until = changes.map_or(from, |changes| changes.last) + HORIZON;
     Measurements {
-        most_pods: samples().map(|sample| total(sample, |d| d.pods)).max().unwrap_or(0),
-        most_pods_with_leaving: samples().map(|sample| total(sample, |d| d.pods + d.terminating)).max().unwrap_or(0),
-        fewest_available: samples().map(|sample| total(sample, |d| d.available)).min().unwrap_or(0),
-        complete_after,
-        failed_requests: 0,
+        most_pods: measured.most_pods,
+        most_pods_with_leaving: measured.most_with_terminating,
+        fewest_available: measured.lowest_available,
+        complete_after: changes.and_then(Changes::complete_after),
+        failed_requests: failed_requests(&mut branch.history.series.all_flows(), from, requests_until).unwrap_or(0),
     }
-}
-
-fn failed_requests(branch: &Branch, from: SimTime, until: SimTime) -> u32 {
-    whole_requests(branch.history.series.all_flows().map(|flows| Losses::of(flows, from, until).failed()).sum()) as u32
 }

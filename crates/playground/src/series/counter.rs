@@ -1,11 +1,11 @@
 //! Counts the Pods of each Deployment at the end of an instant.
 
-use super::{DeploymentSample, ReplicaSetSample};
+use super::{Amounts, DeploymentSample, ReplicaSetSample, add_amounts, requests};
 use crate::pod_state::{PodState, available_at};
 use crate::rollout::{hue, is_coming_up, is_complete, revision, version};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
-use rollscope_api::pod::Pod;
+use rollscope_api::pod::{Pod, PodSpec};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
@@ -24,6 +24,10 @@ pub(super) struct PodCounter {
     version: u64,
     /// The number of Pods in each class that is not empty.
     pods: BTreeMap<Class, u32>,
+    /// The sums of CPU and memory for each ReplicaSet whose Pods request any. They are wide enough never to overflow.
+    requested: BTreeMap<Uid, [i128; 2]>,
+    /// The two specs that were read last, with their requests. In a rollout, these are the old and the new one.
+    known_specs: [Option<(Rc<PodSpec>, Amounts)>; 2],
 }
 
 /// How a Pod is counted, with the UID of its ReplicaSet. Valid until the Pod or its node changes.
@@ -37,13 +41,22 @@ enum Class {
     Ready(Uid, SimTime),
 }
 
+impl Class {
+    fn owner(self) -> Uid {
+        let (Class::Terminating(owner) | Class::Active(owner) | Class::NotReady(owner) | Class::Ready(owner, _)) = self;
+        owner
+    }
+}
+
 /// Counts of the Pods of one ReplicaSet.
 struct Counts<'a> {
     replica_set: &'a Rc<ReplicaSet>,
     available: u32,
     /// Neither available nor terminating.
     unavailable: u32,
+    ready: u32,
     terminating: u32,
+    requested: Amounts,
 }
 
 impl PodCounter {
@@ -51,8 +64,12 @@ impl PodCounter {
     pub(super) fn count(&mut self, cluster: &Cluster) -> Vec<DeploymentSample> {
         let version = cluster.store().resource_version();
         if self.version != version {
-            *self = PodCounter { version, pods: BTreeMap::new() };
-            cluster.store().pods().for_each(|pod| self.add(classify(cluster, pod), 1));
+            *self = PodCounter { version, ..PodCounter::default() };
+            for pod in cluster.store().pods() {
+                let class = classify(cluster, pod);
+                self.add(class, 1);
+                self.add_requests(class.map(|class| (class.owner(), pod.as_ref())), 1);
+            }
         }
         let all = cluster.store().list(Resource::Deployments).filter_map(|object| match object {
             Object::Deployment(d) => Some(d.as_ref()),
@@ -84,10 +101,16 @@ impl PodCounter {
         }
         self.version = version;
         for change in changes {
-            let [old, new] = [&change.old, &change.new].map(|object| classify(cluster, object.as_ref()?.as_pod()?));
+            let pods: [Option<&Pod>; 2] = [&change.old, &change.new].map(|object| Some(&**object.as_ref()?.as_pod()?));
+            let [old, new] = pods.map(|pod| classify(cluster, pod?));
             if old != new {
                 self.add(old, -1);
                 self.add(new, 1);
+            }
+            // The requests of a Pod never change.
+            if old.map(Class::owner) != new.map(Class::owner) {
+                self.add_requests(old.map(Class::owner).zip(pods[0]), -1);
+                self.add_requests(new.map(Class::owner).zip(pods[1]), 1);
             }
         }
     }
@@ -104,6 +127,23 @@ impl PodCounter {
         }
     }
 
+    fn add_requests(&mut self, owned: Option<(Uid, &Pod)>, pods: i128) {
+        let Some((owner, pod)) = owned else { return };
+        let known = self.known_specs.iter().flatten().find(|(spec, _)| Rc::ptr_eq(spec, &pod.spec)).map(|(_, asked)| *asked);
+        let asked = known.unwrap_or_else(|| {
+            let asked = requests(pod);
+            self.known_specs = [Some((pod.spec.clone(), asked)), self.known_specs[0].take()];
+            asked
+        });
+        if asked != [0; 2] {
+            let sums = self.requested.entry(owner).or_default();
+            *sums = [0, 1].map(|resource| sums[resource] + pods * i128::from(asked[resource]));
+            if *sums == [0; 2] {
+                self.requested.remove(&owner);
+            }
+        }
+    }
+
     fn counts_of<'a>(&self, replica_set: &'a Rc<ReplicaSet>, d: &Deployment, now: SimTime) -> Counts<'a> {
         let (owner, min_ready_seconds) = (replica_set.metadata.uid, d.spec.min_ready_seconds.max(0) as u32);
         let pods = |class: Class| self.pods.get(&class).copied().unwrap_or(0);
@@ -115,7 +155,9 @@ impl PodCounter {
             replica_set,
             available: pods(Class::Active(owner)) - unavailable,
             unavailable,
+            ready: pods(Class::Active(owner)) - pods(Class::NotReady(owner)),
             terminating: pods(Class::Terminating(owner)),
+            requested: self.requested.get(&owner).map_or([0; 2], |sums| sums.map(|sum| i64::try_from(sum).unwrap_or(i64::MAX))),
         }
     }
 }
@@ -146,6 +188,8 @@ fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[Counts<'
         let (rs, pods) = (counts.replica_set, counts.available + counts.unavailable);
         active += usize::from(pods + counts.terminating > 0 || rs.spec.replicas > 0);
         sample.available += counts.available;
+        sample.ready += counts.ready;
+        sample.requested = add_amounts(sample.requested, counts.requested);
         sample.pods += pods;
         sample.terminating += counts.terminating;
         if pods > 0 {

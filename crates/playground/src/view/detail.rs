@@ -3,7 +3,7 @@
 use super::containers::{ContainersView, containers};
 use super::node_detail::{NodeDetail, node_detail};
 use super::placement::{PlacementView, placement};
-use super::room::{amounts_text, requests};
+use super::room::amounts_text;
 use super::{ConditionView, EventView, PodView, Snapshot, WhyDecision, clock, events};
 use crate::branch::Branch;
 use crate::command::Command;
@@ -14,6 +14,7 @@ use crate::pod_state::available_at;
 use crate::records::Moment;
 use crate::rollout::revision;
 use crate::scenario::Subject;
+use crate::series::requests;
 use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::Node;

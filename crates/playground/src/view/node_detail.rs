@@ -1,7 +1,8 @@
 //! The capacity of a node, and the requests of its Pods.
 
 use super::node::taint_text;
-use super::room::{RESOURCES, amount_text, amounts_text, requests};
+use super::room::{RESOURCES, amount_text, amounts_text};
+use crate::series::requests;
 use rollscope_api::node::{Node, ResourceList};
 use rollscope_api::pod::Pod;
 use rollscope_api::quantity::{Format, Quantity};

@@ -1,11 +1,11 @@
 //! The room on nodes with capacity: which Pods take it up, and which find none.
 
+use crate::series::{Amounts, add_amounts, amounts, requests};
 use ecow::EcoString;
-use rollscope_api::node::{Node, ResourceList};
+use rollscope_api::node::Node;
 use rollscope_api::pod::{Pod, PodSpec};
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::resources::pod_resources;
 use rollscope_cluster::scheduler::{Placement, Verdict};
 use rollscope_words::Language;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,8 +13,6 @@ use std::rc::Rc;
 
 /// The resources that the stage draws, in the order of `Amounts`.
 pub(super) const RESOURCES: [&str; 2] = ["cpu", "memory"];
-/// Thousandths of a core, and bytes.
-pub type Amounts = [i64; 2];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoomView {
@@ -82,7 +80,8 @@ pub(super) fn room(cluster: &Cluster, language: Language) -> Option<RoomView> {
         let owner = (pod.metadata.namespace.clone(), pod.metadata.controller_of().map(|owner| owner.name.clone()).unwrap_or_default());
         if let Some(node) = nodes.get_mut(&pod.node_name) {
             let share = node.shares.entry(owner).or_default();
-            (share.pods, share.requested, node.requested) = (share.pods + 1, sum(share.requested, asked), sum(node.requested, asked));
+            (share.pods, share.requested, node.requested) =
+                (share.pods + 1, add_amounts(share.requested, asked), add_amounts(node.requested, asked));
         } else if let Some(placement) = cluster.scheduler().placement(pod.metadata.uid).filter(|_| pod.node_name.is_empty())
             && refused.get(&owner).is_none_or(|(_, other)| other.at < placement.at)
         {
@@ -112,22 +111,10 @@ pub fn amount_text(resource: usize, amount: i64) -> String {
     format!("{sign}{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-pub(super) fn requests(pod: &Pod) -> Amounts {
-    amounts(&pod_resources(pod.spec.value(), "requests"))
-}
-
 /// Returns `0.5 CPU, 1 Gi`, without resources that are not asked for.
 pub(super) fn amounts_text(amounts: Amounts, language: Language) -> String {
     language
         .list(&(0..amounts.len()).filter(|&index| amounts[index] > 0).map(|index| amount_text(index, amounts[index])).collect::<Vec<_>>())
-}
-
-fn amounts(list: &ResourceList) -> Amounts {
-    [list.get("cpu").map_or(0, |cpu| cpu.milli_value()), list.get("memory").map_or(0, |memory| memory.value())]
-}
-
-fn sum(a: Amounts, b: Amounts) -> Amounts {
-    [a[0].saturating_add(b[0]), a[1].saturating_add(b[1])]
 }
 
 /// Adds the keys of the node labels that a Pod selects, prefers or is spread over.
