@@ -9,7 +9,7 @@ permissions:
 concurrency:
   group: release
 env:
-  # Keep it the same in both workflows. Newer compilers bring new lints and other sizes.
+  # Keep it the same in all workflows. Newer compilers bring new lints and other sizes.
   RUSTUP_TOOLCHAIN: 1.95.0
 jobs:
   publish:

@@ -1,7 +1,7 @@
 //! Plays random scenarios in this engine and in the oracle, a program made of Kubernetes' own code, and compares their traces.
 //!
-//! `differential --oracle PATH [--kind KIND] [--count N] [--first-seed S] [--keep FOLDER]` exits with 1 if any trace differs.
-//! It keeps these scenarios with the oracle's traces, so that they can become tests. CI does not run it, because it has no oracle.
+//! `differential --oracle PATH [--release R] [--kind KIND] [--count N] [--first-seed S] [--keep FOLDER]` exits with 1 if any trace differs.
+//! It keeps these scenarios with the oracle's traces, so that they can become tests. CI does not run it, because the oracle takes minutes to build.
 
 mod generator;
 
@@ -24,6 +24,7 @@ const KINDS: [(&str, Generate); 5] = [
 
 struct Options {
     oracle: PathBuf,
+    release: Option<String>,
     generate: Generate,
     count: u64,
     first_seed: u64,
@@ -31,14 +32,21 @@ struct Options {
 }
 
 fn options() -> Result<Options, String> {
-    let mut options =
-        Options { oracle: PathBuf::new(), generate, count: 20, first_seed: 1, keep: std::env::temp_dir().join("rollscope-differences") };
+    let mut options = Options {
+        oracle: PathBuf::new(),
+        release: None,
+        generate,
+        count: 20,
+        first_seed: 1,
+        keep: std::env::temp_dir().join("rollscope-differences"),
+    };
     let mut arguments = std::env::args().skip(1);
     while let Some(name) = arguments.next() {
         let value = arguments.next().ok_or_else(|| format!("{name} needs a value"))?;
         let number = || value.parse::<u64>().map_err(|_| format!("{name} needs a number, not {value:?}"));
         match name.as_str() {
             "--oracle" => options.oracle = value.into(),
+            "--release" => options.release = Some(value),
             "--kind" => {
                 let unknown = || format!("--kind needs one of {}, not {value:?}", KINDS.map(|(kind, _)| kind).join(", "));
                 options.generate = KINDS.iter().find(|(kind, _)| *kind == value).ok_or_else(unknown)?.1;
@@ -46,7 +54,7 @@ fn options() -> Result<Options, String> {
             "--count" => options.count = number()?,
             "--first-seed" => options.first_seed = number()?,
             "--keep" => options.keep = value.into(),
-            _ => return Err(format!("unknown option {name}: use --oracle PATH, --kind KIND, --count N, --first-seed S and --keep FOLDER")),
+            _ => return Err(format!("unknown option {name}: use --oracle, --release, --kind, --count, --first-seed and --keep")),
         }
     }
     if options.oracle.as_os_str().is_empty() {
@@ -102,6 +110,9 @@ fn run(options: &Options) -> Result<bool, String> {
     let mut agreeing = 0;
     for seed in options.first_seed..options.first_seed + options.count {
         let mut generated = (options.generate)(seed);
+        if let Some(release) = &options.release {
+            generated.text = generated.text.replacen("\ncluster:\n", &format!("\ncluster:\n  release: \"{release}\"\n"), 1);
+        }
         let report = compare(options, &mut generated)?;
         generated.traits.iter().for_each(|name| *traits.entry(name).or_insert(0) += 1);
         agreeing += u64::from(report.agrees());

@@ -11,6 +11,7 @@ use crate::chromium;
 use crate::command;
 use crate::files;
 use crate::node;
+use crate::oracle;
 use crate::page_build::test_dist;
 use crate::project::Project;
 use crate::rivals;
@@ -29,9 +30,9 @@ pub(crate) struct Options {
     /// The file to write the measurements to
     #[arg(long, default_value = "target/bench.json")]
     json: PathBuf,
-    /// Measure Kubernetes' own controllers, too: the path of the oracle's executable
+    /// Measure Kubernetes' own controllers, too (needs Go, or the path of an executable of the oracle)
     #[arg(long)]
-    oracle: Option<PathBuf>,
+    oracle: Option<Option<PathBuf>>,
     /// Measure the npm package @ngrok/webernetes, too, with 100 Pods
     #[arg(long)]
     peer: bool,
@@ -46,7 +47,8 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
     print_rollouts(&native, &chromium);
     print_history(&native, &chromium);
     print_growth(&native);
-    let oracle = options.oracle.as_deref().map(|path| rivals::oracle(path, &native)).transpose()?;
+    let oracle = options.oracle.clone().map(|path| path.map_or_else(|| oracle::cluster(project, oracle::DEFAULT), Ok)).transpose()?;
+    let oracle = oracle.map(|path| rivals::oracle(&path, &native)).transpose()?;
     let peer = options.peer.then(|| rivals::peer(project, &native)).transpose()?;
     sizes::run(project)?;
     let measure = |script: &str| measurements(browser_script(project, script)?.env("ROLLSCOPE_DIST", test_dist(project)));

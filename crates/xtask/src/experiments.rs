@@ -6,13 +6,17 @@ use anyhow::Result;
 use clap::Args;
 
 use crate::command;
+use crate::oracle::{self, Release};
 use crate::project::Project;
 
 #[derive(Args)]
 pub(crate) struct Differential {
-    /// Path of the oracle's executable
+    /// An executable of the oracle, in place of the one that is built from tests/oracle
     #[arg(long)]
-    oracle: PathBuf,
+    oracle: Option<PathBuf>,
+    /// The release of Kubernetes, 1.31 to 1.37 [default: 1.36]
+    #[arg(long, value_parser = Release::parse)]
+    release: Option<Release>,
     /// The kind of scenarios to generate
     #[arg(long, default_value = "rollouts", value_parser = ["rollouts", "scheduling", "autoscale", "budgets", "services"])]
     kind: String,
@@ -39,10 +43,14 @@ pub(crate) struct Simulate {
 
 /// Runs random scenarios in the engine and in the oracle (Kubernetes' own code), and fails if their traces differ.
 pub(crate) fn differential(project: &Project, options: &Differential) -> Result<()> {
-    let oracle = std::path::absolute(&options.oracle)?;
+    let oracle = match &options.oracle {
+        Some(path) => std::path::absolute(path)?,
+        None => oracle::cluster(project, options.release.unwrap_or(oracle::DEFAULT))?,
+    };
     let mut cargo = command::cargo(project);
     cargo.args(["test", "--release", "--package", "rollscope-tests", "--test", "differential", "--", "--oracle"]).arg(oracle);
     cargo.args(["--kind", &options.kind, "--count", &options.count.to_string(), "--first-seed", &options.first_seed.to_string()]);
+    cargo.args(options.release.iter().flat_map(|release| ["--release".to_string(), release.name()]));
     command::run(&mut cargo)
 }
 

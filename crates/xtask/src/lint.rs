@@ -1,21 +1,35 @@
-//! `cargo xtask lint`: checks Rust with rustfmt, Clippy and rustdoc, and JavaScript with ESLint and TypeScript.
+//! `cargo xtask lint`: checks Rust with rustfmt, Clippy and rustdoc, JavaScript with ESLint and TypeScript, and Go with gofmt.
+
+use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
 use crate::command::{self, cargo};
 use crate::files;
 use crate::node;
+use crate::oracle;
 use crate::project::Project;
 
 /// Lists the JavaScript files that are not checked, relative to the root of the repository.
 const EXEMPT: &str = "web/lint-exempt.txt";
 
 pub(crate) fn run(project: &Project) -> Result<()> {
-    [fmt, javascript, clippy, doc].iter().try_for_each(|check| check(project))
+    [fmt, go, javascript, clippy, doc].iter().try_for_each(|check| check(project))
 }
 
 pub(crate) fn fmt(project: &Project) -> Result<()> {
     command::run(cargo(project).args(["fmt", "--all", "--check"])).context("run `cargo fmt --all`, then commit what it changed")
+}
+
+/// `go vet` has to compile Kubernetes, so it runs when the oracle is built.
+fn go(project: &Project) -> Result<()> {
+    if !oracle::has_go() {
+        println!("{} is not checked, because Go is not installed.", oracle::FOLDER);
+        return Ok(());
+    }
+    let files = command::output(Command::new("gofmt").args(["-l", oracle::FOLDER]).current_dir(project.root()))?;
+    ensure!(files.is_empty(), "run `gofmt -w {}`, which changes:\n{files}", oracle::FOLDER);
+    Ok(())
 }
 
 pub(crate) fn clippy(project: &Project) -> Result<()> {

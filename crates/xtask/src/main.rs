@@ -19,15 +19,18 @@ mod experiments;
 mod files;
 mod firefox;
 mod hosts;
+mod kubelet_runs;
 mod licenses;
 mod lint;
 mod live;
 mod node;
 mod offline;
+mod oracle;
 mod page;
 mod page_build;
 mod picture;
 mod project;
+mod record;
 mod release;
 mod rivals;
 mod schema;
@@ -77,7 +80,7 @@ enum Task {
     },
     /// Run all tests: native, conformance, simulation, and the page in a browser
     Test(test::Options),
-    /// Check the code with rustfmt, Clippy, rustdoc, ESLint and tsc
+    /// Check the code with rustfmt, Clippy, rustdoc, ESLint, tsc and gofmt
     Lint,
     /// Measure the engine's speed and memory, and the page's size
     Bench(bench::Options),
@@ -85,7 +88,9 @@ enum Task {
     Sizes,
     /// Do nothing: accepted for scripts that call it before a build
     Profile,
-    /// Compare random scenarios with Kubernetes' own code (needs the oracle)
+    /// Record what Kubernetes' own code does in a scenario (needs Go)
+    Record(record::Options),
+    /// Compare random scenarios with Kubernetes' own code (needs Go)
     Differential(experiments::Differential),
     /// Run many random experiments with failures
     Simulate(experiments::Simulate),
@@ -123,6 +128,7 @@ fn run(task: Task) -> Result<ExitCode> {
         Task::Profile => println!("Nothing needs recording: each Wasm module is loaded in one piece."),
         Task::Sizes => sizes::run(&project)?,
         Task::Bench(options) => bench::run(&project, &options)?,
+        Task::Record(options) => record::run(&project, &options)?,
         Task::Differential(options) => experiments::differential(&project, &options)?,
         Task::Simulate(options) => experiments::simulate(&project, &options)?,
         Task::Schema => schema::run(&project)?,
