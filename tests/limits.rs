@@ -86,6 +86,14 @@ fn each_way_to_ask_for_too_many_pods_is_stopped_before_they_exist() {
 }
 
 #[test]
+fn a_rollout_needs_room_for_its_surge_only_whichever_replica_set_is_synced_first() {
+    for version in 2..8 {
+        let lines = [create("web", 80), format!("set image deployment/web web=web:{version}")];
+        assert_eq!(limit_of(&scenario("{}", &lines, "1m", SMALL)), None, "web:{version}");
+    }
+}
+
+#[test]
 fn under_a_quota_only_the_pods_that_exist_count() {
     let under = |pods: u32| scenario("{}", &[format!("create quota q --hard=pods={pods}"), create("web", 999_999)], "1m", SMALL);
     assert_eq!((limit_of(&under(20)), under(20).limit_in_advance()), (None, None));

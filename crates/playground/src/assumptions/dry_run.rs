@@ -69,6 +69,9 @@ fn largest(manifest: &Manifest) -> Option<(i64, Position)> {
 impl Branch {
     /// Moves on in whole seconds until a rollout is complete. If that is not within an hour, stops at its deadline.
     fn wait_for(&mut self, deployment: &str) {
+        if self.limit_here().is_some() {
+            return;
+        }
         self.look_ahead(&mut || true);
         let completes = forecast(self.samples(), deployment, self.now(), None).is_some_and(|forecast| forecast.complete_at.is_some());
         let end = self.now() + HORIZON;

@@ -37,6 +37,8 @@ pub(crate) struct Meter {
     work: u64,
     /// In the order of `SIZED`.
     sums: [Size; SIZED.len()],
+    /// The Pods that ReplicaSets have above their size. They exist for a moment longer if another ReplicaSet is synced first.
+    surplus: Size,
     /// The Pods that exist or are asked for.
     size: Size,
     /// The most Pods that have existed at once, without terminating ones.
@@ -135,16 +137,19 @@ impl Meter {
     /// `cluster` is the state after the changes.
     pub(crate) fn count_writes(&mut self, changes: &[Change], cluster: &Cluster) {
         self.add_work(changes.len() * if cluster.kubelets().is_detailed() { 2 } else { 1 });
-        let before = self.sums;
+        let before = (self.sums, self.surplus);
         for change in changes {
             let Some(index) = SIZED.iter().position(|&resource| resource == change.resource) else { continue };
             let [old, new] = [&change.old, &change.new].map(|object| object.as_ref().map(Size::of).unwrap_or_default());
             self.sums[index] = self.sums[index].plus(new).minus(old);
+            let [old, new] = [&change.old, &change.new].map(|object| object.as_ref().map(Size::of_surplus).unwrap_or_default());
+            self.surplus = self.surplus.plus(new).minus(old);
         }
         let [.., existing] = self.sums;
         self.most_pods = self.most_pods.max(existing.pods);
-        if self.sums != before || changes.iter().any(|change| change.resource == Resource::ResourceQuotas) {
-            self.size = self.sums_without_quotas(cluster.store()).into_iter().fold(Size::default(), Size::max);
+        if (self.sums, self.surplus) != before || changes.iter().any(|change| change.resource == Resource::ResourceQuotas) {
+            let [deployments, replica_sets, _] = self.sums_without_quotas(cluster.store());
+            self.size = deployments.max(replica_sets).max(existing.max(self.surplus).minus(self.surplus));
         }
     }
 
@@ -189,6 +194,12 @@ impl Size {
             Object::Pod(pod) => of(&pod.metadata, 1, &pod.spec),
             _ => Size::default(),
         }
+    }
+
+    fn of_surplus(object: &Object) -> Size {
+        let Object::ReplicaSet(rs) = object else { return Size::default() };
+        let pods = rs.status.replicas.saturating_sub(rs.spec.replicas).max(0) as u64;
+        Size { pods, containers: pods * rs.spec.template.spec.container_count() as u64 }
     }
 
     fn plus(self, other: Size) -> Size {
