@@ -93,6 +93,9 @@ test("a second tab has its own experiment, and can reopen and delete others", as
   await chooser(second).click();
   await second.getByRole("button", { name: "Delete Create a Deployment" }).click();
   await second.getByRole("button", { name: "Delete Create a Deployment" }).waitFor({ state: "detached" });
+  await second.getByRole("button", { name: "Bring back Create a Deployment" }).click();
+  await second.locator("dialog.experiments .saved .pick", { hasText: "Create a Deployment" }).click();
+  assert.equal(await experiment(second), "Create a Deployment");
 });
 
 test("a duplicated tab has a copy of the experiment", async (t) => {

@@ -48,6 +48,8 @@ pub(crate) enum ExperimentsAction {
     /// Opens the saved experiment with this id.
     Reopen(String),
     Delete(String),
+    /// Stores the experiment again that was deleted last.
+    UndoDelete,
     Rename(String),
     ShowWatchList(bool),
     SaveFile,
@@ -73,6 +75,8 @@ pub(crate) struct ExperimentView {
     /// Says that a file holds only one branch.
     pub note_on_branches: Option<String>,
     pub news: Option<String>,
+    /// The name of the experiment that `UndoDelete` brings back.
+    pub deleted: Option<String>,
 }
 
 pub(super) struct ExperimentsState {
@@ -95,6 +99,8 @@ pub(super) struct ExperimentsState {
     found: Rc<Found>,
     /// The result of an import, until the dialog is opened again.
     news: Option<String>,
+    /// The text and the summary of the experiment that was deleted last.
+    deleted: Option<(String, Summary)>,
     /// The text of a saved experiment that could not be read.
     damaged: Option<String>,
     restore: Option<Restore>,
@@ -117,6 +123,7 @@ impl ExperimentsState {
             others: Rc::default(),
             found: Rc::default(),
             news: None,
+            deleted: None,
             damaged: None,
             restore: None,
             last_saved: None,
@@ -177,10 +184,16 @@ impl App {
             ExperimentsAction::OpenFiles(files) => self.open_files(ctx, files),
             ExperimentsAction::Reopen(id) => self.reopen(ctx, id),
             ExperimentsAction::Delete(id) => {
-                storage::delete(&mut self.store, &id);
+                self.experiments.deleted = storage::delete(&mut self.store, &id);
                 self.messages
                     .notice
                     .take_if(|notice| matches!(notice, Notice::StartedOver(it) | Notice::LastExperiment { id: it, .. } if *it == id));
+                self.follow_storage();
+            }
+            ExperimentsAction::UndoDelete => {
+                if let Some((text, summary)) = self.experiments.deleted.take() {
+                    storage::add(&mut self.store, text, summary);
+                }
                 self.follow_storage();
             }
             ExperimentsAction::Rename(name) => {
@@ -215,6 +228,7 @@ impl App {
             masks: self.share.masks,
             note_on_branches: self.note_on_branches(),
             news: state.news.clone(),
+            deleted: state.deleted.as_ref().map(|(_, summary)| shown_name(&summary.name, &summary.example)),
         }
     }
 

@@ -40,6 +40,11 @@ fn content(experiment: &ExperimentView, act: &Callback<Action>) -> Html {
                 { present(experiment, act) }
                 { all_work(experiment, act) }
                 { saved_experiments(&experiment.others, act) }
+                if let Some(name) = &experiment.deleted {
+                    <div class="buttons" role="status">
+                        <button type="button" class="btn" onclick={act.reform(|_: MouseEvent| Action::Experiments(ExperimentsAction::UndoDelete))}>{ tf("Bring back {}", &[name]) }</button>
+                    </div>
+                }
             </section>
             <section aria-labelledby="scenarios-title">
                 <h2 id="scenarios-title">{ t("Scenarios") }</h2>

@@ -198,13 +198,15 @@ pub(super) fn add(store: &mut Store, text: String, summary: Summary) {
     write_summary(store, &id, Summary { copy_of: None, ..summary });
 }
 
-/// Deletes an experiment, and the original whose place it has taken in the list.
-pub(super) fn delete(store: &mut Store, id: &str) {
+/// Deletes an experiment, and the original whose place it has taken in the list. Returns its text and its summary.
+pub(super) fn delete(store: &mut Store, id: &str) -> Option<(String, Summary)> {
     let mut next = summary(store, id);
+    let deleted = read(store, id).zip(next.clone());
     while let Some(summary) = next {
         keys_of(&summary.id).iter().for_each(|key| store.remove(key));
         next = summary.copy_of.as_ref().filter(|_| is_own(&summary)).and_then(|original| original.find(store));
     }
+    deleted
 }
 
 fn new_id() -> String {
