@@ -78,13 +78,16 @@ fn prompts_and_copied_output_are_removed() {
     for prompt in prompts {
         assert_eq!(read_lines(&format!("{prompt}kubectl get rs")), Ok(vec!["kubectl get rs".to_string()]), "{prompt}");
     }
-    let cases: [(&str, &[&str]); 11] = [
+    let cases: [(&str, &[&str]); 14] = [
         ("get rs", &["kubectl get rs"]),
         ("kubectl\r\n", &["kubectl"]),
         ("$ k get rs\nNAME   DESIRED\nweb-1  it's | odd\n\n$ get pods\n", &["kubectl get rs", "kubectl get pods"]),
         ("```sh\n# watch the Pods\nkubectl get pods # all\n```\n", &["kubectl get pods # all"]),
-        ("kubectl get deploy \\ \n  -o wide\n", &["kubectl get deploy    -o wide"]),
-        ("$ kubectl get deploy \\\n> -o wide\n", &["kubectl get deploy  -o wide"]),
+        ("kubectl get deploy \\ \n  -o wide\n", &["kubectl get deploy   -o wide"]),
+        ("$ kubectl get deploy \\\n> -o wide\n", &["kubectl get deploy -o wide"]),
+        ("kubec\\\ntl get r\\\ns\n", &["kubectl get rs"]),
+        ("echo 'a\\\nb'", &["echo 'a\\\nb'"]),
+        ("echo a\\ ", &["echo a\\ "]),
         ("kubectl patch deploy web -p '{\n}'\nk get rs", &["kubectl patch deploy web -p '{\n}'", "kubectl get rs"]),
         ("kubectl get rs &&\n  kubectl get pods", &["kubectl get rs &&\n  kubectl get pods"]),
         (
@@ -255,4 +258,16 @@ fn files_cannot_fill_the_memory() {
     terminal.run(&format!("echo {} > a", "x".repeat(100_000)));
     let output = terminal.run(&("cat a a a a > b && cat b b b b > a && ".repeat(10) + "echo done"));
     assert!(output.contains("Rollscope's own limit") && terminal.job().exit == Some(1), "{output}");
+}
+
+#[test]
+fn a_scenario_names_the_real_cause_in_a_copied_line() {
+    for (line, cause) in [
+        ("me@host:~$ kubectl get pods", "leave out the prompt `me@host:~$`"),
+        ("echo $(kubectl get pods -o name | head -1)", "$(…) is not expanded here"),
+    ] {
+        let text = format!("scenario: v1\nname: a\nabout: b\nsteps:\n- at: 0s\n  run: {line}\nuntil: 1s\n");
+        let error = parse(&text, None).expect_err("the line cannot run").to_string();
+        assert!(error.contains(cause), "{error}");
+    }
 }

@@ -84,7 +84,10 @@ pub(crate) fn check(line: &str) -> Result<(), Hint> {
     plan::plan(&script, line).map_err(|refusal| refusal.reason)?;
     match script.commands().next().and_then(|command| command.words.first()) {
         Some(name) if program::is_program(name) => Ok(()),
-        _ => Err(Hint::new("a command begins with one of: {}", &[&program::NAMES.join(", ")])),
+        _ => Err(match typed::prompt_length(line) {
+            Some(length) => Hint::new("leave out the prompt `{}`", &[&line[..length].trim()]),
+            None => Hint::new("a command begins with one of: {}", &[&program::NAMES.join(", ")]),
+        }),
     }
 }
 

@@ -26,9 +26,10 @@ pub(super) enum Input {
     Text(Rc<str>, Option<Hint>),
 }
 
-/// `line` is the text of the script.
+/// `line` is the text of the script. An oddity such as `$(…)` is the likely cause of a refusal, so it becomes its reason.
 pub(super) fn plan(script: &Script, line: &str) -> Result<Plan, Refusal> {
-    script.pipelines.iter().map(|pipeline| Ok((pipeline.runs, stages(pipeline, line)?))).collect()
+    let plan: Result<Plan, Refusal> = script.pipelines.iter().map(|pipeline| Ok((pipeline.runs, stages(pipeline, line)?))).collect();
+    plan.map_err(|refusal| Refusal { reason: script.oddity.clone().unwrap_or(refusal.reason), ..refusal })
 }
 
 fn stages(pipeline: &Pipeline, line: &str) -> Result<Vec<Stage>, Refusal> {

@@ -89,7 +89,7 @@ fn tidy(text: &str) -> String {
 }
 
 /// Returns the length of the prompt with which a line begins, such as `$ `, `me@host:~/web$ ` or `PS C:\web> `.
-fn prompt_length(line: &str) -> Option<usize> {
+pub(super) fn prompt_length(line: &str) -> Option<usize> {
     const LONGEST: usize = 200;
     let start = line.trim_start();
     if start.trim_end() == "$" || start.starts_with("$ ") {
@@ -124,11 +124,17 @@ fn check(script: &Script, text: &str) -> Result<(), Hint> {
 /// Returns a command on as few lines as possible, and with the full name of kubectl.
 fn with_program(script: &Script, text: &str) -> Option<String> {
     let first = script.commands().next()?;
-    let has_document = script.commands().any(|command| matches!(command.input, Source::Document(_)));
     let text = match first.words[0].as_str() {
         "k" => format!("{}kubectl{}", &text[..first.places[0].start], &text[first.places[0].end..]),
         name if is_program(name) => text.to_string(),
         _ => format!("kubectl {text}"),
     };
-    Some(if has_document { text.trim_end().to_string() } else { text.replace("\\\n", " ").trim().to_string() })
+    if script.commands().any(|command| matches!(command.input, Source::Document(_))) {
+        return Some(text.trim_end().to_string());
+    }
+    // Quotes and backslashes can make a line break, or a space at the end, a part of a word.
+    let words =
+        |text: &str| Script::parse(text).ok().map(|script| script.commands().map(|command| command.words.clone()).collect::<Vec<_>>());
+    let joined = text.replace("\\\n", "").trim().to_string();
+    Some(if words(&joined) == words(&text) { joined } else { text })
 }
