@@ -5,6 +5,7 @@ use super::surroundings::{Sent, counts_match_a_recount, no_eviction_exceeds_a_bu
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::{ObjectMeta, Uid};
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Release;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
@@ -148,7 +149,7 @@ fn total_size(replica_sets: &[&Rc<ReplicaSet>]) -> i32 {
 /// from the annotation `max-replicas` of that ReplicaSet.
 fn were_sized_together(replica_sets: &[&Rc<ReplicaSet>]) -> bool {
     let scaled = || replica_sets.iter().filter(|rs| rs.spec.replicas > 0);
-    let maximums: BTreeSet<Option<i32>> = scaled().map(|rs| annotations::size(rs, MAX_REPLICAS_ANNOTATION)).collect();
+    let maximums: BTreeSet<Option<i32>> = scaled().map(|rs| annotations::size(Release::default(), rs, MAX_REPLICAS_ANNOTATION)).collect();
     maximums.len() <= 1 && maximums.into_iter().all(|max| max.is_some_and(|max| total_size(replica_sets) <= max))
 }
 

@@ -3,6 +3,7 @@
 use crate::meta::ObjectMeta;
 use crate::pod::PodSpec;
 use crate::quantity::Quantity;
+use crate::release::Release;
 use crate::time::Time;
 use crate::value::Value;
 use std::cmp::Ordering;
@@ -49,13 +50,12 @@ pub struct Node {
     pub conditions: Vec<NodeCondition>,
     /// All of it is allocatable. Empty if the cluster does not describe its nodes.
     pub capacity: Rc<ResourceList>,
+    /// The release that its kubelet reports.
+    pub release: Release,
 }
 
 /// The key of the NoSchedule taint that a cordoned node gets.
 pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
-
-/// The kubelet version of every node.
-pub const KUBELET_VERSION: &str = "v1.36.3";
 
 impl Node {
     pub fn is_ready(&self) -> bool {
@@ -78,6 +78,7 @@ impl Node {
             taints: value.at_path(&["spec", "taints"]).map(Value::items).unwrap_or_default().iter().map(taint).collect(),
             conditions: old.map(|node| node.conditions.clone()).unwrap_or_default(),
             capacity: old.map(|node| node.capacity.clone()).unwrap_or_default(),
+            release: old.map(|node| node.release).unwrap_or_default(),
         }
     }
 
@@ -93,7 +94,7 @@ impl Node {
         let empty = ["bootID", "containerRuntimeVersion", "kernelVersion", "kubeProxyVersion", "machineID", "osImage", "systemUUID"];
         let mut info = Value::map([
             ("architecture", Value::from("amd64")),
-            ("kubeletVersion", Value::from(KUBELET_VERSION)),
+            ("kubeletVersion", Value::from(self.release.version())),
             ("operatingSystem", Value::from("linux")),
         ]);
         for key in empty {

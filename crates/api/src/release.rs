@@ -51,6 +51,11 @@ impl Release {
         ["proposal", "1.15", "1.31", "1.32", "1.33", "1.34", "1.35", "1.36", "1.37"][self as usize]
     }
 
+    /// Returns the version that kubectl and the nodes report: the patch that was recorded.
+    pub fn version(self) -> &'static str {
+        ["v1.1.0", "v1.15.12", "v1.31.14", "v1.32.13", "v1.33.13", "v1.34.4", "v1.35.12", "v1.36.3", "v1.37.3"][self as usize]
+    }
+
     #[inline]
     pub fn has(self, fact: Fact) -> bool {
         fact.releases().contains(self)

@@ -1,6 +1,8 @@
 //! Input and output of the commands.
 
+use rollscope_api::hint::Hint;
 use rollscope_api::limits::MAX_BYTES;
+use rollscope_api::release::Release;
 use rollscope_cluster::time::SimTime;
 use rollscope_manifest::lint::{LintOptions, Severity, find_problems, find_slip};
 use rollscope_manifest::slips::repair;
@@ -73,9 +75,16 @@ fn fragment(source: &str) -> Option<&str> {
 impl Source {
     /// Does the work of `read_experiment` for a source that is already read.
     pub(crate) fn experiment(&self) -> Result<(Scenario, Option<Experiment>), String> {
+        self.experiment_in(None)
+    }
+
+    /// With a release, ignores the one that the source names.
+    pub(crate) fn experiment_in(&self, release: Option<Release>) -> Result<(Scenario, Option<Experiment>), String> {
         let name = &self.name;
         let scenario = match (&self.content, self.damaged_line) {
-            (Content::Manifest, _) => return roll_out(self).map(|(scenario, experiment)| (scenario, Some(experiment))),
+            (Content::Manifest, _) => {
+                return roll_out(self, release.unwrap_or_default()).map(|(scenario, experiment)| (scenario, Some(experiment)));
+            }
             (_, Some(line)) => Err(format!("{name}:{line}: {NOT_UTF_8}")),
             (Content::Link(fragment), _) => decode(fragment).map(Link::into_scenario).map_err(|error| error.to_string()),
             (Content::Lesson, _) if lesson::Course::is_one(&self.text) => Err(format!("{name}: this is a course: name one of its lessons")),
@@ -87,7 +96,9 @@ impl Source {
             _ => reader::scenario(&self.text)
                 .map_err(|error| format!("{name}:{error}\nhint: this is not a manifest, scenario, lesson or link")),
         };
-        scenario.map(|scenario| (scenario, None))
+        let mut scenario = scenario?;
+        scenario.config.release = release.unwrap_or(scenario.config.release);
+        Ok((scenario, None))
     }
 
     /// Returns which command takes the source, unless it may be a manifest.
@@ -131,11 +142,11 @@ pub(crate) fn read_experiment(source: &str) -> Result<(Scenario, Option<Experime
     read(Path::new(source))?.experiment()
 }
 
-fn roll_out(source: &Source) -> Result<(Scenario, Experiment), String> {
+fn roll_out(source: &Source, release: Release) -> Result<(Scenario, Experiment), String> {
     let (name, manifest) = (&source.name, Manifest::from(source.manifest()));
     let misread = repair(&source.text).into_iter().flat_map(|repair| repair.slips).filter_map(|slip| Some((slip.warning?, slip)));
     misread.for_each(|(warning, slip)| anstream::eprintln!("{name}:{}: warning: {warning}\nhint: {}", slip.at.line, slip.hint));
-    let experiment = Experiment::rolling_out(&manifest).map_err(|errors| {
+    let experiment = Experiment::rolling_out_in(release, &manifest).map_err(|errors| {
         // The linter knows the lines and the causes better, but not the cluster.
         let findings = find_problems(&source.text, &LintOptions::default()).findings;
         let found = findings.iter().filter(|finding| finding.severity == Severity::Error).map(|finding| {
@@ -146,6 +157,10 @@ fn roll_out(source: &Source) -> Result<(Scenario, Experiment), String> {
         lines.unwrap_or_else(|| errors.iter().map(|(line, error)| format!("{name}:{line}: {error}")).collect()).join("\n")
     })?;
     Ok((experiment.branch().played("manifest", "Each Deployment comes up, and then gets a new version."), experiment))
+}
+
+pub(crate) fn parse_release(text: &str) -> Result<Release, String> {
+    text.parse().map_err(|unknown: Hint| unknown.to_string())
 }
 
 /// Parses a time as the page writes it, `1:53` or `1:02:03`, or a duration as in scenario files, `113s`.

@@ -13,6 +13,7 @@ mod test;
 mod verdict;
 
 use clap::{Parser, Subcommand};
+use rollscope_api::release::Release;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -33,6 +34,9 @@ enum Command {
         /// Print only the trace, as JSON Lines.
         #[arg(long)]
         trace: bool,
+        /// The release of Kubernetes, such as 1.33. Without it, the one that the scenario names, or else 1.36.
+        #[arg(long, value_parser = input::parse_release)]
+        release: Option<Release>,
     },
     /// Draw an experiment at one moment as an SVG picture.
     Svg(svg::Arguments),
@@ -55,6 +59,9 @@ enum Command {
         /// Print the text that is hashed instead.
         #[arg(long)]
         dump: bool,
+        /// The release of Kubernetes, such as 1.33.
+        #[arg(long, value_parser = input::parse_release, default_value_t)]
+        release: Release,
     },
     /// Compare the engine with data recorded from Kubernetes' own code. Fails unless everything agrees.
     Parity {
@@ -69,11 +76,11 @@ enum Command {
 fn main() -> ExitCode {
     let result = match Arguments::parse().command {
         Command::Svg(arguments) => svg::svg(&arguments),
-        Command::Run { scenario, trace } => run::run(&scenario, trace),
+        Command::Run { scenario, trace, release } => run::run(&scenario, trace, release),
         Command::Link(arguments) => link::link(&arguments),
         Command::Lint(arguments) => lint::lint(&arguments),
         Command::Default { file } => default::default(&file),
-        Command::Hash { file, collision_count, dump } => hash::hash(&file, collision_count, dump),
+        Command::Hash { file, collision_count, dump, release } => hash::hash(&file, collision_count, dump, release),
         Command::Parity { paths } => parity::parity(&paths),
         Command::Test(arguments) => test::test(&arguments),
     };

@@ -1,6 +1,9 @@
 //! `rollscope parity`: compares the engine with data that was recorded from Kubernetes' own code.
 
+mod releases;
+
 use crate::input::{print, read};
+use releases::Recording;
 use rollscope_conformance::{Report, Tally, compare_pods, compare_trace, compare_vectors};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -23,10 +26,9 @@ pub(crate) fn parity(paths: &[PathBuf]) -> Result<ExitCode, String> {
     let mut total = Report::default();
     let mut table = Table::default();
     for file in &files {
-        if let Some(report) = compare(file)? {
-            report.tallies.iter().for_each(|(kind, tally)| table.add(&file.display().to_string(), kind, tally));
-            total.add(&report);
-        }
+        let report = compare(file)?;
+        report.tallies.iter().for_each(|(kind, tally)| table.add(&file.display().to_string(), kind, tally));
+        total.add(&report);
     }
     for (kind, tally) in &total.tallies {
         table.add("all", kind, tally);
@@ -45,7 +47,12 @@ pub(crate) fn parity(paths: &[PathBuf]) -> Result<ExitCode, String> {
 /// Adds the files in a folder that can be compared, sorted by name, or the file itself.
 fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     let fail = |error: std::io::Error| format!("{}: {error}", path.display());
-    if !std::fs::metadata(path).map_err(fail)?.is_dir() {
+    let is_folder = std::fs::metadata(path).map_err(fail)?.is_dir();
+    if !is_folder && Recording::of(path).is_some() {
+        files.push(path.to_path_buf());
+        return Ok(());
+    }
+    if !is_folder {
         let name = path.to_string_lossy();
         // The user may name a trace instead of its scenario.
         let scenario = name
@@ -63,7 +70,7 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
         let has_vectors = name.ends_with(VECTORS_SUFFIX) && !name.ends_with(TRACE_SUFFIX) && !name.ends_with(PODS_SUFFIX);
         let is_scenario =
             name.ends_with(SCENARIO_SUFFIX) && [TRACE_SUFFIX, PODS_SUFFIX].iter().any(|suffix| beside(&entry, suffix).exists());
-        if entry.is_dir() || has_vectors || is_scenario {
+        if entry.is_dir() || has_vectors || is_scenario || Recording::of(&entry).is_some() {
             collect(&entry, files)?;
         }
     }
@@ -75,18 +82,20 @@ fn beside(scenario: &Path, suffix: &str) -> PathBuf {
     PathBuf::from(format!("{}{suffix}", name.strip_suffix(SCENARIO_SUFFIX).unwrap_or(&name)))
 }
 
-/// Compares one file. Returns `None` for test vectors that are about other releases of Kubernetes.
-fn compare(file: &Path) -> Result<Option<Report>, String> {
+fn compare(file: &Path) -> Result<Report, String> {
+    if let Some(recording) = Recording::of(file) {
+        return recording.compare(file);
+    }
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let text = read(file)?.text;
     if !name.ends_with(SCENARIO_SUFFIX) {
-        return Ok(compare_vectors(&name, &text));
+        return Ok(compare_vectors(&name, &text).unwrap_or_else(|| releases::hashes(file, &text)));
     }
     let report = match beside(file, PODS_SUFFIX) {
         pods if pods.exists() => compare_pods(&name, &text, &read(&pods)?.text),
         _ => compare_trace(&name, &text, &read(&beside(file, TRACE_SUFFIX))?.text),
     };
-    report.map(Some).map_err(|error| format!("{}:{error}", file.display()))
+    report.map_err(|error| format!("{}:{error}", file.display()))
 }
 
 #[derive(Default)]

@@ -1,10 +1,11 @@
 //! `rollscope run`: runs a scenario or a manifest and prints an account for users or a trace for programs.
 
-use crate::input::read_experiment;
+use crate::input::read;
 use crate::limits::fail_at;
 use crate::verdict::verdicts;
 use anstyle::{AnsiColor, Style};
 use indicatif::{ProgressBar, ProgressStyle};
+use rollscope_api::release::Release;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
@@ -13,6 +14,7 @@ use rollscope_playground::limits::LimitMet;
 use rollscope_playground::scenario::{AccountLine, Scenario, account, trace_and_simulation};
 use rollscope_words::Language;
 use std::io::{IsTerminal, Write};
+use std::path::Path;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -20,8 +22,8 @@ use std::time::{Duration, Instant};
 const PROGRESS_BAR_DELAY: Duration = Duration::from_secs(1);
 
 /// A manifest with a rollout that does not complete gives exit code 1.
-pub(crate) fn run(source: &str, as_trace: bool) -> Result<ExitCode, String> {
-    let (scenario, rolled_out) = read_experiment(source)?;
+pub(crate) fn run(source: &str, as_trace: bool, release: Option<Release>) -> Result<ExitCode, String> {
+    let (scenario, rolled_out) = read(Path::new(source))?.experiment_in(release)?;
     fail_at(source, scenario.limit_in_advance())?;
     let (verdicts, are_complete) = rolled_out.map_or((String::new(), true), |experiment| verdicts(experiment.branch()));
     let mut out = anstream::stdout().lock();

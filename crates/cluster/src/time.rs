@@ -1,6 +1,7 @@
 //! Virtual time, the only clock of a cluster.
 
 use rollscope_api::meta::ObjectMeta;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::time::{Time, ZERO};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -33,6 +34,16 @@ impl SimTime {
     /// Returns the nanoseconds since the last whole second.
     pub fn nanos(self) -> u32 {
         (self.0 % 1_000_000_000) as u32
+    }
+
+    /// Rounds to microseconds.
+    pub fn rounded(self) -> SimTime {
+        SimTime(self.0.saturating_add(500) / 1_000 * 1_000)
+    }
+
+    /// Keeps the nanoseconds by which older ReplicaSet controllers come back late (`replica_set/availability.rs`) out of the times of Pods.
+    pub(crate) fn on_the_dot(self, release: Release) -> SimTime {
+        if release.has(Fact::AvailableToTheSecond) { self } else { self.rounded() }
     }
 
     /// Converts to an API timestamp, which has whole seconds.

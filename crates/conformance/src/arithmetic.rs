@@ -4,6 +4,7 @@ use super::controllers::*;
 use super::json::text;
 use rollscope_api::deployment::{DeploymentCondition, DeploymentStatus, DeploymentStrategy};
 use rollscope_api::meta::Uid;
+use rollscope_api::release::Release;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::{Time, ZERO};
 use rollscope_cluster::controllers::deployment::annotations::revision;
@@ -62,7 +63,7 @@ fn new_rs_new_replicas(input: &Json) -> Json {
 fn get_replica_set_proportion(input: &Json) -> Json {
     let rs = replica_set((0, &json!({"replicas": input["rsReplicas"], "max": input["maxReplicasAnnotation"]})));
     let (to_add, added) = (int(input, "replicasToAdd"), int(input, "replicasAdded"));
-    json!({"proportion": scale::share(&deployment(input), &rs, to_add, to_add.wrapping_sub(added)).proportion})
+    json!({"proportion": scale::share(Release::default(), &deployment(input), &rs, to_add, to_add.wrapping_sub(added)).proportion})
 }
 
 fn is_saturated_of(input: &Json) -> Json {
@@ -163,7 +164,7 @@ fn candidate(pod: &Json) -> Candidate {
         ready_since: pod["readySince"].as_i64().map(|seconds| seconds.saturating_mul(SECOND)),
         deletion_cost: pod["deletionCost"].as_str().map_or(0, deletion_cost),
         rank: int(pod, "rank"),
-        restarts: int(pod, "restarts"),
+        restarts: (int(pod, "restarts"), 0),
         created: pod["created"].as_i64().unwrap_or_default().saturating_mul(SECOND),
     }
 }

@@ -1,7 +1,7 @@
 //! Compares the engine with data that was recorded from Kubernetes' own code.
 //!
 //! `traces.rs` runs scenarios and compares their traces, and `pods.rs` compares them with recordings of the kubelet.
-//! `vectors.rs` compares test vectors, each of which is a line with an input
+//! `releases.rs` has what is needed for other releases than 1.36. `vectors.rs` compares test vectors, each of which is a line with an input
 //! and the recorded results; the other modules recompute the results with the functions that the page and the commands use.
 
 mod apply;
@@ -11,6 +11,7 @@ mod controllers;
 mod json;
 mod manifests;
 mod pods;
+mod releases;
 mod rules;
 mod scaling;
 mod ties;
@@ -18,7 +19,8 @@ mod traces;
 mod vectors;
 
 pub use pods::compare_pods;
-pub use traces::compare_trace;
+pub use releases::{compare_hashes, compare_with_trace_of_1_36};
+pub use traces::{compare_trace, compare_trace_in};
 pub use vectors::compare_vectors;
 
 use compare::Comparison;

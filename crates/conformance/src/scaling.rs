@@ -3,6 +3,7 @@
 use super::controllers::*;
 use super::json::text;
 use rollscope_api::deployment::DeploymentCondition;
+use rollscope_api::release::Release;
 use rollscope_api::time::ZERO;
 use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
 use rollscope_cluster::controllers::deployment::{annotations, history, rolling, scale, status};
@@ -23,7 +24,7 @@ pub(super) fn function(name: &str) -> Option<Function> {
 
 fn scale(input: &Json) -> Json {
     let (d, replica_sets) = (deployment(input), replica_sets(input));
-    json!({"error": null, "steps": steps(scale::next_step(&d, &replica_sets).as_slice(), &d, &replica_sets)})
+    json!({"error": null, "steps": steps(scale::next_step(Release::default(), &d, &replica_sets).as_slice(), &d, &replica_sets)})
 }
 
 fn set_new_replica_set_annotations(input: &Json) -> Json {

@@ -3,6 +3,7 @@
 use super::Report;
 use super::compare::{Comparison, compare};
 use super::ties::{sort_keys, with_ties_ordered};
+use rollscope_api::release::Release;
 use rollscope_playground::scenario::{Scenario, ScenarioError, parse, trace};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -16,14 +17,24 @@ type LineId = (&'static str, i64, usize);
 /// `sample`, `event`, `run` and `inject`.
 pub fn compare_trace(name: &str, scenario: &str, recorded: &str) -> Result<Report, ScenarioError> {
     let scenario = parse(scenario, None)?;
-    let ours = lines_by_id(&trace(&scenario));
-    let recorded = lines_by_id(recorded);
+    Ok(compare_texts(name, &scenario, recorded, &trace(&scenario)))
+}
+
+/// Like `compare_trace`, but runs the scenario in this release, whichever it names.
+pub fn compare_trace_in(release: Release, name: &str, scenario: &str, recorded: &str) -> Result<Report, ScenarioError> {
+    let mut scenario = parse(scenario, None)?;
+    scenario.config.release = release;
+    Ok(compare_texts(name, &scenario, recorded, &trace(&scenario)))
+}
+
+pub(crate) fn compare_texts(name: &str, scenario: &Scenario, recorded: &str, ours: &str) -> Report {
+    let (recorded, ours) = (lines_by_id(recorded), lines_by_id(ours));
     let mut report = Report::default();
     for (id, line) in &recorded {
         let comparison = match ours.get(id) {
             Some(our_line) if id.0 == "run" && line["out"] != our_line["out"] => {
                 let command_number = ours.range(("run", i64::MIN, 0)..*id).count();
-                match compare_with_allowance(line, our_line, &scenario, command_number) {
+                match compare_with_allowance(line, our_line, scenario, command_number) {
                     Some((allowance, comparison)) if comparison.difference.is_none() => {
                         *report.allowances.entry(allowance).or_default() += 1;
                         comparison
@@ -40,7 +51,7 @@ pub fn compare_trace(name: &str, scenario: &str, recorded: &str) -> Result<Repor
         let difference = Some(format!("not recorded: {line}"));
         report.count(id.0, &describe(name, *id), Comparison { difference, ..Comparison::default() });
     }
-    Ok(report)
+    report
 }
 
 /// Compares the output of a command less strictly, if there is an allowance for it. Also returns the description of the allowance.

@@ -49,7 +49,7 @@ fn function(line: &Value) -> Result<Value, String> {
 
 /// Compares all lines of a file. Counts lines without a known format as `unknown`.
 ///
-/// Returns `None` for `hash_by_release.jsonl`, which is about other releases of Kubernetes.
+/// Returns `None` for hashes by release, which `compare_hashes` takes.
 pub fn compare_vectors(name: &str, text: &str) -> Option<Report> {
     let mut report = Report::default();
     for (number, text) in text.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {

@@ -3,7 +3,10 @@
 //! Combines what the API spreads over phase, conditions, container states, deletion timestamp and node.
 
 use rollscope_api::pod::{ContainerState, ContainerStatus, Pod};
+use rollscope_api::release::Fact;
+use rollscope_cluster::apiserver::store::{Key, key};
 use rollscope_cluster::cluster::Cluster;
+use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::kubelet::{Container, Exit, Role};
 use rollscope_cluster::scheduler::Filter;
 use rollscope_cluster::time::SimTime;
@@ -13,7 +16,7 @@ use rollscope_words::Language;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PodState {
     Available,
-    /// Ready, but not yet for `minReadySeconds`.
+    /// Ready, but not yet for `minReadySeconds`, or not yet counted.
     Ready,
     /// Its containers are being created, or run without being ready.
     Starting,
@@ -78,7 +81,9 @@ impl PodState {
         if cluster.store().node(&pod.node_name).is_none_or(|node| !node.is_ready()) {
             return Some(PodState::Unknown);
         }
-        Some(container_failure(pod).unwrap_or_else(|| match seconds_until_available(pod, min_ready_seconds, cluster.now()) {
+        let replica_set = || pod.metadata.controller_of().map(|owner| key(&pod.metadata.namespace, &owner.name)).unwrap_or_default();
+        let counted_at = availability_counted_at(cluster, min_ready_seconds, &replica_set);
+        Some(container_failure(pod).unwrap_or_else(|| match seconds_until_available(pod, min_ready_seconds, counted_at) {
             Some(0) => PodState::Available,
             Some(_) => PodState::Ready,
             None if cluster.kubelets().waits_for_volume(pod.metadata.uid) => PodState::Blocked,
@@ -86,6 +91,17 @@ impl PodState {
             None => PodState::Starting,
         }))
     }
+}
+
+/// Returns the time by which a Pod of a ReplicaSet must have been ready for minReadySeconds to count as available now.
+///
+/// Up to 1.33, that is just before the last look of the ReplicaSet controller, which can be long ago.
+pub(crate) fn availability_counted_at(cluster: &Cluster, min_ready_seconds: u32, replica_set: &dyn Fn() -> Key) -> SimTime {
+    if min_ready_seconds == 0 || cluster.release().has(Fact::AvailableToTheSecond) {
+        return cluster.now();
+    }
+    let look = cluster.controller(Controller::ReplicaSet).last_look(&replica_set());
+    look.map_or(cluster.now(), |look| SimTime(look.0.saturating_sub(1)))
 }
 
 /// Returns `None` if the Pod is not ready. Models `IsPodAvailable`, in whole seconds like the API's times.

@@ -1,12 +1,16 @@
 //! Pods that the API server refuses to create, usually because of a quota.
 
+use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::quantity::Quantity;
+use rollscope_api::release::Fact;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::Controller;
+use rollscope_cluster::controllers::deployment::conditions::CREATION_REFUSED;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
+use rollscope_words::Language;
 
 /// The last refusal of a Pod of a ReplicaSet.
 pub(crate) struct Refusal {
@@ -39,4 +43,12 @@ fn has_quota_changed(cluster: &Cluster, metadata: &ObjectMeta, reason: &str) -> 
         text.and_then(|text| Quantity::parse(&text).ok()) != Quantity::parse(limit).ok()
     };
     limits.split(',').filter_map(|limit| limit.split_once('=')).any(is_changed)
+}
+
+/// Returns why the API server refuses the new ReplicaSet of a Deployment. Only its name can be the cause.
+pub(crate) fn refused_replica_set(cluster: &Cluster, d: &Deployment, language: Language) -> Option<String> {
+    CREATION_REFUSED.holds(&d.status).then(|| match cluster.release().has(Fact::LongNamesAreCut) {
+        true => language.word("the Deployment's name is cut after a dot").to_string(),
+        false => language.word("with the hash, its name has more than 253 characters").to_string(),
+    })
 }

@@ -70,6 +70,8 @@ facts! {
         AvailableToTheSecond, since(V1_34), "A ready Pod counts as available exactly after minReadySeconds, not at a later look.";
         LongNamesAreCut, since(V1_34), "A very long Deployment name is cut in the names of its ReplicaSets, which are not refused.";
         TerminatingReplicas, since(V1_35), "Deployments and ReplicaSets count their terminating Pods in status.terminatingReplicas.";
+        ReplicaSetsWaitForTheirCache, since(V1_36), "A ReplicaSet is not synced until its controller has seen its own last writes.";
+        RecreateFindsPodsByOwner, since(V1_36), "Recreate also waits for old Pods whose labels no longer match the selector.";
         RecreateHearsOfEveryPod, since(V1_37), "With Recreate, the Deployment is synced whenever one of its Pods is gone.";
     }
 
@@ -82,8 +84,9 @@ facts! {
     }
 
     "Autoscalers" {
-        ToleranceIncludesItsBounds, since(V1_33), "An autoscaler leaves the size alone when usage is exactly 10% off its target.";
+        ToleranceIncludesItsBounds, since(V1_33), "An autoscaler leaves the size alone when usage is exactly 10% above its target.";
         AutoscalerNamesMissingTarget, since(V1_33), "An autoscaler calls a missing target deployments.apps, not deployments/scale.apps.";
+        ConfigurableTolerance, since(V1_35), "An autoscaler can have its own tolerance for scaling up and for scaling down.";
         AutoscalerSyncsAtOnce, since(V1_37), "An autoscaler acts as soon as it is created or changed, not up to 15 seconds later.";
         ScaledToZeroCondition, since(V1_37), "An autoscaler that has scaled has the condition ScaledToZero.";
         AmbiguousSelectorGivesExamples, since(V1_37), "Autoscalers for the same Pods say \"more than one HPA\", not \"multiple HPAs\".";

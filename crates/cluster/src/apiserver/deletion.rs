@@ -102,7 +102,7 @@ fn before_delete(object: &mut Object, grace: Option<i64>, now: Time) -> BeforeDe
         let metadata = object.metadata_mut();
         metadata.deletion_timestamp = Some(Time(now.0.saturating_add(seconds)));
         metadata.deletion_grace_period_seconds = Some(seconds);
-        metadata.generation += 1;
+        metadata.generation += i64::from(metadata.generation > 0);
         return BeforeDelete::Graceful(seconds);
     };
     let current = pod.metadata.deletion_grace_period_seconds.unwrap_or(0);

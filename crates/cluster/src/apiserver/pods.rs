@@ -14,6 +14,7 @@ use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::meta::Labels;
 use rollscope_api::names::{RANDOM_SUFFIX_LENGTH, generated_name_base};
 use rollscope_api::pod::{Pod, PodCondition, PodPhase, PodSpec, PodStatus};
+use rollscope_api::release::Fact;
 use rollscope_api::validation;
 use rollscope_api::value::Value;
 use std::collections::VecDeque;
@@ -114,11 +115,18 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     server.now().stamp_creation(&mut pod.metadata);
     pod.metadata.deletion_timestamp = None;
     pod.metadata.deletion_grace_period_seconds = None;
-    pod.metadata.generation = 1;
+    pod.metadata.generation = i64::from(server.release.has(Fact::PodGeneration));
     pod.status = PodStatus::default();
     limit_range::admit(&pod, &prepared.limits)?;
     quota::admit_pod(server, &pod)?;
     Ok(pod)
+}
+
+impl ApiServer {
+    /// Returns the observedGeneration that a component writes into the status of a Pod, or 0 for none.
+    pub(super) fn observed_generation(&self, pod: &Pod) -> i64 {
+        if self.release.has(Fact::PodObservedGeneration) { pod.metadata.generation } else { 0 }
+    }
 }
 
 /// Appends five characters to the base, which is shortened if needed. They count up, so that names sort in order of
@@ -191,11 +199,11 @@ pub(crate) fn disrupt_pod(server: &mut ApiServer, key: &str, disruption: Disrupt
             ("EvictionByEvictionAPI", "Eviction API: evicting", existing.map_or(0, |condition| condition.observed_generation))
         }
         Disruption::DeletionByTaintManager => {
-            ("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint", pod.metadata.generation)
+            ("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint", server.observed_generation(&pod))
         }
         Disruption::DeletionByPodGC => {
             pod.status.phase = if pod.has_ended() { pod.status.phase } else { PodPhase::Failed };
-            ("DeletionByPodGC", "PodGC: node no longer exists", pod.metadata.generation)
+            ("DeletionByPodGC", "PodGC: node no longer exists", server.observed_generation(&pod))
         }
     };
     let since = existing.filter(|condition| condition.status).and_then(|condition| condition.last_transition_time);

@@ -18,6 +18,7 @@ use rollscope_api::meta::{ObjectMeta, Uid};
 use rollscope_api::names::{RANDOM_SUFFIX_LENGTH, generated_name_base, safe_encode_string};
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::{Map, Value};
 use std::rc::Rc;
@@ -79,8 +80,7 @@ pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str
     metadata.deletion_timestamp = None;
     metadata.deletion_grace_period_seconds = None;
     metadata.uid = Uid::default();
-    metadata.generation =
-        i64::from(matches!(resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::PodDisruptionBudgets));
+    metadata.generation = i64::from(counts_generations(resource, server.release()));
     admission::admit_creation(server.store(), resource, &metadata.namespace)?;
     let generated = metadata.name.is_empty() && !metadata.generate_name.is_empty();
     if generated {
@@ -105,6 +105,15 @@ pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str
     }
     let object = store_new_object(server, resource, &value, metadata)?;
     Ok(Served { object: object.to_value(), warnings })
+}
+
+fn counts_generations(resource: Resource, release: Release) -> bool {
+    match resource {
+        Resource::Deployments | Resource::ReplicaSets | Resource::PodDisruptionBudgets => true,
+        Resource::Pods => release.has(Fact::PodGeneration),
+        Resource::HorizontalPodAutoscalers => release.has(Fact::AutoscalerGeneration),
+        _ => false,
+    }
 }
 
 /// Gives a Service its addresses and node ports, which it needs to be valid.
@@ -327,12 +336,11 @@ fn prepare_for_update(resource: Resource, value: &Value, metadata: ObjectMeta, o
         (Object::Deployment(new), Object::Deployment(old)) => new.spec != old.spec || new.metadata.annotations != old.metadata.annotations,
         (Object::ReplicaSet(new), Object::ReplicaSet(old)) => new.spec != old.spec,
         (Object::Pod(new), Object::Pod(old)) => new.spec != old.spec,
-        (Object::Unstructured(new), Object::Unstructured(old)) => {
-            resource == Resource::PodDisruptionBudgets && new.value.get("spec") != old.value.get("spec")
-        }
+        (Object::Unstructured(new), Object::Unstructured(old)) => new.value.get("spec") != old.value.get("spec"),
         _ => false,
     };
-    new.metadata_mut().generation += i64::from(grows);
+    // An object whose kind does not count generations has none.
+    new.metadata_mut().generation += i64::from(grows && old.metadata().generation > 0);
     Ok(new)
 }
 

@@ -81,13 +81,13 @@ impl Cluster {
     /// Lets all components see the latest changes.
     pub(super) fn publish(&mut self) {
         place_pods(&mut self.server, &mut self.scheduler, &mut self.kubelets);
-        let now = self.now();
+        let (now, release) = (self.now(), self.release());
         for change in self.server.read(&mut self.watch) {
             self.garbage.on_change(self.server.store(), change);
             self.pod_collector.on_change(self.server.store(), change, now);
             self.node_controllers.on_change(change);
             self.controllers.iter_mut().for_each(|controller| controller.receive(change, now));
-            self.gate_keeper.on_change(change, now);
+            self.gate_keeper.on_change(change, now.on_the_dot(release));
             self.autoscaler.on_change(change, now);
             self.disruption.on_change(change);
             self.endpoint_slices.on_change(change, now);

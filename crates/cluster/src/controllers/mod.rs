@@ -18,7 +18,7 @@ pub(crate) mod disruption;
 pub(crate) mod endpoint_slices;
 pub(crate) mod garbage_collector;
 pub mod gate_keeper;
-pub(crate) mod nodes;
+pub mod nodes;
 mod ownership;
 pub(crate) mod pod_collector;
 mod process;

@@ -12,6 +12,7 @@ use crate::apiserver::clients::{Connection, DeploymentClient, ReplicaSetClient, 
 use crate::apiserver::store::{Change, Key, Store};
 use crate::time::SimTime;
 use crate::trace::{Decision, Rule};
+use rollscope_api::release::Release;
 use rollscope_api::replica_set::ReplicaSet;
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -27,6 +28,7 @@ pub struct Process {
     pub inbox: VecDeque<(SimTime, Change)>,
     /// The time from a write to its delivery. Zero, unless a failure delays it.
     pub watch_delay: Duration,
+    release: Release,
     session: Session,
     state: State,
 }
@@ -45,13 +47,19 @@ impl Process {
         controller.deletion_order(replica_set, &self.caches, now)
     }
 
-    pub(crate) fn new(controller: Controller) -> Process {
+    /// Returns when the ReplicaSet controller last counted the Pods of a ReplicaSet, if it remembers that.
+    pub fn last_look(&self, replica_set: &str) -> Option<SimTime> {
+        let State::ReplicaSet(controller) = &self.state else { return None };
+        controller.last_look(replica_set)
+    }
+
+    pub(crate) fn new(controller: Controller, release: Release) -> Process {
         let state = match controller {
             Controller::Deployment => State::Deployment,
-            Controller::ReplicaSet => State::ReplicaSet(ReplicaSetController::default()),
+            Controller::ReplicaSet => State::ReplicaSet(ReplicaSetController::new(release)),
         };
         let (caches, queue, inbox, session) = Default::default();
-        Process { running: true, caches, queue, inbox, watch_delay: Duration::ZERO, session, state }
+        Process { running: true, caches, queue, inbox, watch_delay: Duration::ZERO, release, session, state }
     }
 
     pub(crate) fn name(&self) -> Controller {
@@ -114,7 +122,7 @@ impl Process {
         if self.running == running {
             return;
         }
-        *self = Process { running, watch_delay: self.watch_delay, ..Process::new(self.name()) };
+        *self = Process { running, watch_delay: self.watch_delay, ..Process::new(self.name(), self.release) };
         if running {
             let list = |&resource| store.list(resource).map(move |object| Change { resource, old: None, new: Some(object.clone()) });
             let changes: Vec<Change> = self.name().watches().iter().flat_map(list).collect();
@@ -138,7 +146,7 @@ impl Process {
     /// Expects a change that the caches already contain.
     fn handle(&mut self, change: &Change, now: SimTime) {
         match &mut self.state {
-            State::Deployment => deployment::on_change(change, &self.caches, &mut self.queue),
+            State::Deployment => deployment::on_change(self.release, change, &self.caches, &mut self.queue),
             State::ReplicaSet(controller) => controller.on_change(change, &self.caches, &mut self.queue, now),
         }
     }

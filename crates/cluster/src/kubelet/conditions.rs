@@ -65,7 +65,7 @@ pub(super) fn set_plain(pod: &mut Pod, kind: &'static str, status: bool, now: Ti
 
 /// Adds or replaces a condition. Keeps the time of the last transition if the status stays the same.
 pub(super) fn set(pod: &mut Pod, kind: &'static str, (status, reason, message): Finding, now: Time) {
-    let observed_generation = pod.metadata.generation;
+    let observed_generation = pod.status.observed_generation;
     let mut condition = PodCondition { kind, status, observed_generation, last_transition_time: Some(now), reason, message };
     let conditions = &mut pod.status.conditions;
     if let Some(old) = conditions.make_mut().iter_mut().find(|c| c.kind == condition.kind) {

@@ -134,7 +134,7 @@ impl Kubelets {
         let pods = if config.is_detailed() {
             Pods::Detailed(DetailedPods::new(watch))
         } else {
-            Pods::Simple(SimplePods::new(watch, config.addresses))
+            Pods::Simple(SimplePods::new(watch, config.addresses, config.release))
         };
         Kubelets { heartbeats: Heartbeats::new(config.nodes_fail), images: Images::new(config), pods }
     }

@@ -172,7 +172,7 @@ impl Scheduler {
     }
 
     fn refuse(&mut self, pod: &Pod, placement: &Placement, client: &mut SchedulerClient<'_>) {
-        let message = placement.message();
+        let message = placement.message(client.release());
         client.mark_unschedulable(pod, &message);
         self.refusal_events.record(pod, message, client);
         if let Some(waiting) = self.unbound.get_mut(&pod.metadata.uid) {

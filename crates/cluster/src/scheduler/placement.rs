@@ -2,6 +2,7 @@
 
 use crate::time::SimTime;
 use ecow::{EcoString, EcoVec, eco_format};
+use rollscope_api::release::{Fact, Release};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -121,7 +122,7 @@ impl Placement {
     }
 
     /// Returns the message of a Pod that fits nowhere. Nothing is ever preempted, because all Pods count as having the same priority.
-    pub(super) fn message(&self) -> EcoString {
+    pub(super) fn message(&self, release: Release) -> EcoString {
         let Some(first) = self.refusals().next() else { return "no nodes available to schedule pods".into() };
         let none = eco_format!("0/{} nodes are available:", self.verdicts.len());
         if first.filter == Filter::MissingClaim {
@@ -131,11 +132,8 @@ impl Placement {
             true => "No preemption victims found for incoming pod".into(),
             false => "Preemption is not helpful for scheduling".into(),
         });
-        eco_format!(
-            "{none} {}. no new claims to deallocate, preemption: {none} {}.",
-            tally(self.refusals().flat_map(Refusal::reasons)),
-            tally(preemption)
-        )
+        let claims = if release.has(Fact::SchedulerIsSilentAboutClaims) { "" } else { "no new claims to deallocate, " };
+        eco_format!("{none} {}. {claims}preemption: {none} {}.", tally(self.refusals().flat_map(Refusal::reasons)), tally(preemption))
     }
 }
 

@@ -21,7 +21,7 @@ pub use causes::find_slip;
 pub use limits::{Limit, limits};
 pub(crate) use live::SERVER_FIELDS;
 pub use live::{is_live, strip_live};
-pub use objects::{Defaulted, default_objects, dump_template, hash_template, without_defaults};
+pub use objects::{Defaulted, default_objects, dump_template, dump_template_in, hash_template, hash_template_in, without_defaults};
 pub use report::{Finding, LintReport, Severity, Stage, UpdateOutcome};
 
 use rollscope_api::decode::type_meta;

@@ -3,6 +3,7 @@
 //! Does not ask the API server: API versions that it no longer serves still have defaults here.
 
 use super::objects_of;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_api::{decode, defaults, disabled_fields, pod_template_hash, schema, warnings, yaml};
 use rollscope_cluster::object::Resource;
@@ -44,12 +45,20 @@ fn has_defaults(object: &Value) -> bool {
 
 /// Returns the label `pod-template-hash` for the first Pod template in a text.
 pub fn hash_template(text: &str, collision_count: Option<i32>) -> Result<String, String> {
-    Ok(pod_template_hash::compute_hash(&template(text)?, collision_count))
+    hash_template_in(Release::default(), text, collision_count)
+}
+
+pub fn hash_template_in(release: Release, text: &str, collision_count: Option<i32>) -> Result<String, String> {
+    Ok(pod_template_hash::compute_hash_in(release, &template(text)?, collision_count))
 }
 
 /// Returns the text that `hash_template` hashes.
 pub fn dump_template(text: &str) -> Result<String, String> {
-    Ok(pod_template_hash::dump(&template(text)?))
+    dump_template_in(Release::default(), text)
+}
+
+pub fn dump_template_in(release: Release, text: &str) -> Result<String, String> {
+    Ok(pod_template_hash::dump_in(release, &template(text)?))
 }
 
 fn template(text: &str) -> Result<Value, String> {

@@ -6,6 +6,7 @@ use crate::experiment::Experiment;
 use crate::forecast::forecast;
 use crate::manifest::Manifest;
 use crate::series::is_over;
+use rollscope_api::release::Release;
 use rollscope_api::value::Position;
 use rollscope_cluster::cluster::ClusterConfig;
 use std::time::Duration;
@@ -19,7 +20,11 @@ impl Experiment {
     /// The experiment is left at the end: all rollouts are complete, or have missed their deadline. Fails with errors and their lines if
     /// the manifest has no Deployment, or kubectl refuses a part of it, or the simulation meets a limit.
     pub fn rolling_out(manifest: &Manifest) -> Result<Experiment, Vec<(u32, String)>> {
-        let mut experiment = Experiment::new(cluster_for(manifest));
+        Experiment::rolling_out_in(Release::default(), manifest)
+    }
+
+    pub fn rolling_out_in(release: Release, manifest: &Manifest) -> Result<Experiment, Vec<(u32, String)>> {
+        let mut experiment = Experiment::new(ClusterConfig { release, ..cluster_for(manifest) });
         let index = experiment.apply_manifest(manifest.clone());
         if let Some(error) = experiment.branch().done().nth(index).and_then(|(_, done)| done.error()) {
             let refusals = manifest.refusals(experiment.branch().cluster());

@@ -5,13 +5,17 @@ use crate::command::namespace_flag;
 use crate::format::{clock, pod_count};
 use crate::obstacle::Obstacle;
 use crate::pod_state::PodState;
-use crate::refusal::{Refusal, refusal};
+use crate::refusal::{Refusal, refusal, refused_replica_set};
 use rollscope_api::deployment::Deployment;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_words::Language;
 
 /// Returns what blocks the new ReplicaSet and what keeps serving. `None` if the rollout is not stuck.
 pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[ReplicaSetView], language: Language) -> Option<Stuck> {
+    if let Some(reason) = refused_replica_set(cluster, d, language) {
+        let title = language.say("The new ReplicaSet is refused: {}.", &[&reason]);
+        return Some(Stuck { title, details: consequences(replica_sets, language), ends_by_itself: false });
+    }
     if d.status.observed_generation < d.metadata.generation {
         // The latest change may mend the rollout, and a second undo would bring the bad version back.
         return None;

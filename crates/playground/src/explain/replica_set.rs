@@ -71,6 +71,7 @@ pub(crate) fn deletion_reason(rule: RankingRule, language: Language) -> String {
         RankingRule::DeletionCost(this, next) => language.say("its deletion cost is lower: {} < {}", &[&this, &next]),
         RankingRule::DoubledUp(this, next) => language.say("more Pods on its node: {} > {}", &[&this, &next]),
         RankingRule::ReadyTime(..) => language.say("it became ready later", &[]),
+        RankingRule::SidecarRestarts(this, next) => language.say("more restarts of sidecars: {} > {}", &[&this, &next]),
         RankingRule::Restarts(this, next) => language.say("more restarts: {} > {}", &[&this, &next]),
         RankingRule::CreationTime(..) => language.say("it is younger", &[]),
         RankingRule::Uid => language.say("as old; its UID is lower", &[]),

@@ -5,15 +5,18 @@ use crate::deployment_view::{DeploymentView, PodView, ReplicaSetView, may_make_w
 use crate::format::{clock, duration, pod_count};
 use crate::obstacle::Obstacle;
 use crate::pod_state::{PodState, available_at};
-use crate::refusal::refusal;
+use crate::refusal::{refusal, refused_replica_set};
+use rollscope_api::deployment::DeploymentStrategy;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::controllers::deployment::decision::{DeploymentDecision, SizeChange};
 use rollscope_cluster::controllers::deployment::replica_sets::ReplicaSets;
 use rollscope_cluster::controllers::deployment::{annotations, scale};
+use rollscope_cluster::controllers::nodes::grace_period;
 use rollscope_cluster::time::SimTime;
 use rollscope_words::{Language, key};
 use std::collections::BTreeSet;
@@ -39,6 +42,9 @@ pub(crate) fn waits(cluster: &Cluster, deployment: &DeploymentView, language: La
     waits.extend(finder.stopped_controllers());
     waits.extend(finder.paused());
     waits.extend(finder.endless_scaling_event());
+    waits.extend(finder.refused_replica_set());
+    waits.extend(finder.unnoticed_end_of_old_pods());
+    waits.extend(deployment.replica_sets.iter().filter_map(|rs| finder.next_look(rs)));
     waits.extend(finder.min_ready_seconds());
     // Searching the events of all nodes takes long, so skip it if no Pod is starting.
     let is_starting = finder.all_pods().any(|pod| pod.state == PodState::Starting);
@@ -127,8 +133,12 @@ impl WaitFinder<'_> {
         let all: Vec<_> =
             self.deployment.replica_sets.iter().filter_map(|rs| self.cluster.store().replica_set(&key(rs)).cloned()).collect();
         let replica_sets = ReplicaSets::new(d, all);
-        let DeploymentDecision::ScalingEvent { replica_set: outdated, desired, .. } = scale::detect(d, &replica_sets)? else { return None };
-        let writes = scale::next_step(d, &replica_sets).is_some_and(|decision| {
+        let DeploymentDecision::ScalingEvent { replica_set: outdated, desired, .. } =
+            scale::detect(self.cluster.release(), d, &replica_sets)?
+        else {
+            return None;
+        };
+        let writes = scale::next_step(self.cluster.release(), d, &replica_sets).is_some_and(|decision| {
             let is_written =
                 |size: &SizeChange| annotations::resized(d, replica_sets.named(&size.replica_set), size.to, &decision).is_some();
             decision.size_changes().iter().any(is_written)
@@ -143,17 +153,57 @@ impl WaitFinder<'_> {
         })
     }
 
+    fn refused_replica_set(&self) -> Option<Wait> {
+        let reason = refused_replica_set(self.cluster, self.cluster.store().deployment(&self.deployment.key)?, self.language)?;
+        Some(self.stuck("The new ReplicaSet is refused: {}.", &[&reason]))
+    }
+
+    /// Detects a Recreate that nothing wakes: without terminatingReplicas, no status changes when the last old Pod is gone.
+    fn unnoticed_end_of_old_pods(&self) -> Option<Wait> {
+        let (release, controller) = (self.cluster.release(), self.cluster.controller(Controller::Deployment));
+        let d = self.cluster.store().deployment(&self.deployment.key).filter(|_| !release.has(Fact::TerminatingReplicas))?;
+        let new = self.deployment.replica_sets.iter().find(|rs| rs.is_new).filter(|new| new.desired < d.spec.replicas as u32)?;
+        let has_old_pods = self.deployment.replica_sets.iter().any(|rs| !rs.is_new && (rs.desired > 0 || !rs.pods.is_empty()));
+        let is_idle = controller.running && !controller.queue.is_waiting() && controller.inbox.is_empty();
+        if d.spec.strategy != DeploymentStrategy::Recreate || d.spec.paused || has_old_pods || !is_idle {
+            return None;
+        }
+        let cause =
+            self.language.say("The old Pods are gone, but Kubernetes {} does not notice that while {} has Pods.", &[&release, &new.tag]);
+        Some(match controller.queue.due(&self.deployment.key) {
+            Some(due) => self.say("{} The controller looks again at {}, or when something changes.", &[&cause, &clock(due)]),
+            None => self.stuck("{} The controller looks again only when something changes.", &[&cause]),
+        })
+    }
+
+    /// Returns a wait for Pods that have been ready long enough, but that an older ReplicaSet controller has not counted yet.
+    fn next_look(&self, rs: &ReplicaSetView) -> Option<Wait> {
+        let overdue = Some(rs.pods.iter().filter(|pod| pod.seconds_left == Some(0)).count()).filter(|&count| count > 0)?;
+        let cause = self.language.say(
+            "minReadySeconds is over for {0} of {1}, but Kubernetes {2} counts available Pods only when the ReplicaSet controller looks.",
+            &[&self.pods(overdue), &rs.tag, &self.cluster.release()],
+        );
+        let queue = &self.cluster.controller(Controller::ReplicaSet).queue;
+        Some(match queue.due(&format!("{}/{}", self.namespace(), rs.name)) {
+            Some(due) => self.say("{} The controller looks again at {}, or when something changes.", &[&cause, &clock(due)]),
+            None => self.say("{} The controller looks again only when something changes.", &[&cause]),
+        })
+    }
+
     /// Returns a wait for the ready Pod that becomes available first.
     fn min_ready_seconds(&self) -> Option<Wait> {
         let ready = self.in_state(PodState::Ready);
-        let next = ready.iter().min_by_key(|pod| pod.seconds_left)?;
+        let next = ready.iter().filter(|pod| pod.seconds_left != Some(0)).min_by_key(|pod| pod.seconds_left)?;
         let since = SimTime::from_api(self.pod(next)?.ready_since()?);
         let total = self.deployment.min_ready_seconds;
         let passed = total.saturating_sub(next.seconds_left.unwrap_or(0));
-        Some(self.say(
-            "{0} has been ready {1} of {2} s (minReadySeconds). At {3} it counts as available.",
-            &[&next.name_in_sentence(), &passed, &total, &clock(available_at(since, total))],
-        ))
+        let sentence = match self.cluster.release().has(Fact::AvailableToTheSecond) {
+            true => key("{0} has been ready {1} of {2} s (minReadySeconds). At {3} it counts as available."),
+            false => {
+                key("{0} has been ready {1} of {2} s (minReadySeconds). It counts as available at the controller's first look after {3}.")
+            }
+        };
+        Some(self.say(sentence, &[&next.name_in_sentence(), &passed, &total, &clock(available_at(since, total))]))
     }
 
     /// Returns a wait for Pods that the API server refuses to create, with the time of the next attempt if there is one.
@@ -257,8 +307,11 @@ impl WaitFinder<'_> {
     fn silent_nodes(&self) -> Vec<Wait> {
         let down = self.cluster.kubelets().node_names().into_iter().filter(|name| self.cluster.kubelets().is_down(name));
         let unnoticed = down.filter(|name| self.cluster.store().node(name).is_some_and(|node| node.is_ready()));
+        let grace = grace_period(self.cluster.release()).as_secs();
         unnoticed
-            .map(|name| self.say("{} is down, and nobody has noticed: a node counts as lost when it has been silent for 50 s.", &[&name]))
+            .map(|name| {
+                self.say("{} is down, and nobody has noticed: a node counts as lost when it has been silent for {} s.", &[&name, &grace])
+            })
             .collect()
     }
 

@@ -21,11 +21,12 @@ pub(super) struct Seconds(pub(super) SimTime);
 
 impl Serialize for Seconds {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0.0.is_multiple_of(1_000_000_000) {
-            serializer.serialize_u64(self.0.seconds())
+        let time = self.0.rounded();
+        if time.nanos() == 0 {
+            serializer.serialize_u64(time.seconds())
         } else {
             // Below 2^53 nanoseconds, the shortest text of the quotient is the exact decimal.
-            serializer.serialize_f64(self.0.0 as f64 / 1e9)
+            serializer.serialize_f64(time.0 as f64 / 1e9)
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Counts the Pods of each Deployment at the end of an instant.
 
 use super::{Amounts, DeploymentSample, ReplicaSetSample, add_amounts, requests};
-use crate::pod_state::{PodState, available_at};
+use crate::pod_state::{PodState, availability_counted_at, available_at};
 use crate::rollout::{hue, is_coming_up, is_complete, revision, version};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
@@ -87,7 +87,7 @@ impl PodCounter {
             let mut replica_sets = owned.remove(&d.metadata.uid).unwrap_or_default();
             replica_sets.retain(|rs| rs.metadata.namespace == d.metadata.namespace);
             replica_sets.sort_by_key(|rs| rs.metadata.uid);
-            let counts: Vec<Counts> = replica_sets.into_iter().map(|rs| self.counts_of(rs, d, cluster.now())).collect();
+            let counts: Vec<Counts> = replica_sets.into_iter().map(|rs| self.counts_of(rs, d, cluster)).collect();
             deployment_sample(cluster, d, &counts)
         };
         all.map(sample).collect()
@@ -144,8 +144,9 @@ impl PodCounter {
         }
     }
 
-    fn counts_of<'a>(&self, replica_set: &'a Rc<ReplicaSet>, d: &Deployment, now: SimTime) -> Counts<'a> {
+    fn counts_of<'a>(&self, replica_set: &'a Rc<ReplicaSet>, d: &Deployment, cluster: &Cluster) -> Counts<'a> {
         let (owner, min_ready_seconds) = (replica_set.metadata.uid, d.spec.min_ready_seconds.max(0) as u32);
+        let now = availability_counted_at(cluster, min_ready_seconds, &|| replica_set.metadata.key());
         let pods = |class: Class| self.pods.get(&class).copied().unwrap_or(0);
         let ready = self.pods.range(Class::Ready(owner, SimTime::START)..=Class::Ready(owner, SimTime::NEVER));
         let is_waiting = |class: &Class| matches!(class, Class::Ready(_, since) if available_at(*since, min_ready_seconds) > now);

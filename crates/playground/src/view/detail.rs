@@ -19,6 +19,7 @@ use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use rollscope_cluster::controllers::Controller;
@@ -205,10 +206,11 @@ fn add_pod(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, pod: &Pod,
     let conditions = pod.status.conditions.iter();
     detail.conditions = conditions.map(|c| ConditionView::new(c.kind, status(c.status), c.reason, &c.message)).collect();
     let ready = pod.ready_since();
+    let is_exact = min_ready_seconds == 0 || branch.cluster().release().has(Fact::AvailableToTheSecond);
     let available = ready.map(|since| clock(available_at(SimTime::from_api(since), min_ready_seconds)));
     detail.facts.extend([
         (key("Ready since"), ready.map(at).unwrap_or_default()),
-        (key("Counts as available from"), available.unwrap_or_default()),
+        (if is_exact { key("Counts as available from") } else { key("Available at the first look after") }, available.unwrap_or_default()),
         ("STATUS", pod_status(pod).into_owned()),
         (key("Node"), pod.node_name.to_string()),
         (key("Owner"), owner(&pod.metadata)),

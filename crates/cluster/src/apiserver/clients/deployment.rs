@@ -6,7 +6,9 @@ use crate::controllers::SyncError;
 use crate::object::Resource;
 use crate::time::SimTime;
 use rollscope_api::deployment::Deployment;
+use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::meta::ObjectMeta;
+use rollscope_api::names::is_dns1123_subdomain;
 use rollscope_api::replica_set::ReplicaSet;
 use std::rc::Rc;
 
@@ -40,6 +42,7 @@ impl DeploymentClient<'_> {
     /// Returns `None` if the name is taken.
     pub(crate) fn create_replica_set(&mut self, mut new: ReplicaSet) -> Result<Option<Rc<ReplicaSet>>, SyncError> {
         self.0.write(|server| {
+            validate(&new, is_dns1123_subdomain(&new.metadata.name))?;
             (new.metadata.generation, new.metadata.idle_scalings) = (1, IDLE_SCALINGS);
             server.now.stamp_creation(&mut new.metadata);
             Ok(server.store.replica_set(&new.metadata.key()).is_none().then(|| server.save(new).clone()))
@@ -48,6 +51,9 @@ impl DeploymentClient<'_> {
 
     /// Updates metadata and spec. Increments the generation if the spec changes.
     pub(crate) fn update_replica_set(&mut self, new: &ReplicaSet) -> Result<Rc<ReplicaSet>, SyncError> {
+        if let Err(error) = validate(new, Vec::new()) {
+            return self.0.write(|_| Err(error));
+        }
         self.0.update(&new.metadata, |old: &ReplicaSet| {
             let generation = old.metadata.generation + i64::from(new.spec != old.spec);
             let idle_scalings = if new.spec.replicas == old.spec.replicas { old.metadata.idle_scalings } else { IDLE_SCALINGS };
@@ -79,4 +85,13 @@ impl DeploymentClient<'_> {
     pub(crate) fn record(&mut self, about: &Deployment, reason: Reason, message: &str) {
         self.0.record("deployment-controller", about, reason, message.into());
     }
+}
+
+/// Checks what the controller can get wrong although the Deployment is valid: the name, which it makes longer, and the size.
+fn validate(new: &ReplicaSet, problems_of_name: Vec<String>) -> Result<(), ApiError> {
+    let (name, replicas) = (new.metadata.name.as_str(), i64::from(new.spec.replicas));
+    let of_name = problems_of_name.into_iter().map(|problem| FieldError::invalid("metadata.name", name, problem));
+    let of_size = (replicas < 0).then(|| FieldError::invalid("spec.replicas", replicas, "must be greater than or equal to 0"));
+    let errors: Vec<FieldError> = of_name.chain(of_size).collect();
+    if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("ReplicaSet.apps", name, errors)) }
 }

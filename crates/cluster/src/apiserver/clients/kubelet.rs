@@ -46,7 +46,8 @@ impl<'a> KubeletClient<'a> {
         self.0.read(watch)
     }
 
-    pub(crate) fn register_node(&mut self, node: Node) {
+    pub(crate) fn register_node(&mut self, mut node: Node) {
+        node.release = self.0.release;
         self.0.save(node);
     }
 
@@ -77,7 +78,7 @@ impl<'a> KubeletClient<'a> {
     /// Expects the Pod as it is stored. Does nothing if its status stays the same.
     pub(crate) fn update_pod_status(&mut self, stored: &Pod, change: impl FnOnce(&mut Pod)) {
         let mut new = stored.clone();
-        new.status.observed_generation = new.metadata.generation;
+        new.status.observed_generation = self.0.observed_generation(stored);
         change(&mut new);
         if new.status != stored.status {
             self.0.save(new);

@@ -1,6 +1,6 @@
 //! One client for each component of the cluster. Like a role in RBAC, its methods are all that the component may do.
 //!
-//! Components only write specs that were validated before, so Pods alone are validated again.
+//! Components only write specs that were validated before, so little more than Pods is validated again.
 
 mod collector;
 mod deployment;

@@ -9,12 +9,17 @@ use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::event::Event;
 use rollscope_api::pod::{Pod, PodCondition};
+use rollscope_api::release::Release;
 
 pub(crate) struct SchedulerClient<'a>(&'a mut ApiServer);
 
 impl<'a> SchedulerClient<'a> {
     pub(crate) fn new(server: &'a mut ApiServer) -> Self {
         SchedulerClient(server)
+    }
+
+    pub(crate) fn release(&self) -> Release {
+        self.0.release
     }
 
     pub(crate) fn now(&self) -> SimTime {
@@ -64,12 +69,12 @@ impl<'a> SchedulerClient<'a> {
         let (kind, status) = ("PodScheduled", refusal.is_none());
         let since = stored.status.condition(kind).filter(|before| before.status == status).and_then(|before| before.last_transition_time);
         let mut pod = stored.clone();
-        pod.status.observed_generation = if status { pod.status.observed_generation } else { pod.metadata.generation };
+        pod.status.observed_generation = if status { pod.status.observed_generation } else { self.0.observed_generation(stored) };
         pod.status.conditions.retain(|condition| condition.kind != kind);
         pod.status.conditions.push(PodCondition {
             kind,
             status,
-            observed_generation: if status { 0 } else { pod.metadata.generation },
+            observed_generation: if status { 0 } else { self.0.observed_generation(stored) },
             last_transition_time: since.or(Some(self.0.now.api())),
             reason: if status { "" } else { "Unschedulable" },
             message: refusal.cloned().unwrap_or_default(),

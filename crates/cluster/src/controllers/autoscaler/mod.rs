@@ -18,11 +18,12 @@ use crate::apiserver::clients::AutoscalerClient;
 use crate::apiserver::events::EventMemory;
 use crate::apiserver::store::{Change, Key};
 use crate::metrics::Metrics;
-use crate::object::Resource;
+use crate::object::{Object, Resource};
 use crate::time::SimTime;
 use decision::AutoscalerDecision;
 use history::History;
 use rollscope_api::labels::Selector;
+use rollscope_api::release::{Fact, Release};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -31,6 +32,7 @@ pub const SYNC_PERIOD: Duration = Duration::from_secs(15);
 
 #[derive(Clone, Debug, Default)]
 pub struct AutoscalerController {
+    release: Release,
     pub(crate) queue: WorkQueue,
     histories: BTreeMap<Key, History>,
     /// The Pods that each autoscaler has read metrics of, so that two for the same Pods are noticed.
@@ -40,6 +42,10 @@ pub struct AutoscalerController {
 }
 
 impl AutoscalerController {
+    pub(crate) fn new(release: Release) -> AutoscalerController {
+        AutoscalerController { release, ..AutoscalerController::default() }
+    }
+
     /// Returns the result of an autoscaler's last sync. `None` before the first.
     pub fn last_decision(&self, key: &str) -> Option<&Rc<AutoscalerDecision>> {
         self.decisions.get(key)
@@ -50,7 +56,11 @@ impl AutoscalerController {
     }
 
     pub(crate) fn on_change(&mut self, change: &Change, now: SimTime) {
+        let is_new_spec = |new: &Object| change.old.as_ref().is_none_or(|old| old.metadata().generation != new.metadata().generation);
         match (change.resource, &change.new) {
+            (Resource::HorizontalPodAutoscalers, Some(new)) if self.release.has(Fact::AutoscalerSyncsAtOnce) && is_new_spec(new) => {
+                self.queue.add(change.key());
+            }
             (Resource::HorizontalPodAutoscalers, Some(_)) => self.queue.add_after(change.key(), now, SYNC_PERIOD),
             (Resource::HorizontalPodAutoscalers, None) => {
                 self.selectors.remove(change.key());

@@ -4,6 +4,7 @@ use super::decision::Target;
 use crate::apiserver::store::{Key, key};
 use crate::object::{Object, Resource};
 use rollscope_api::quantity::Quantity;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use std::time::Duration;
 
@@ -65,10 +66,12 @@ impl<'a> AutoscalerSpec<'a> {
     }
 
     /// Returns the ratios of use to target at which the replicas stay as they are.
-    pub(super) fn tolerated(self) -> std::ops::RangeInclusive<f64> {
+    pub(super) fn tolerated(self, release: Release) -> std::ops::RangeInclusive<f64> {
         let tolerance = |rules: ScalingRules<'_>| millis(rules.0, "tolerance").map_or(TOLERANCE, |millis| millis as f64 * 0.001);
-        let [up, down] = self.behavior().map_or([TOLERANCE; 2], |rules| rules.map(tolerance));
-        1.0 - down..=1.0 + up
+        let [up, down] =
+            self.behavior().filter(|_| release.has(Fact::ConfigurableTolerance)).map_or([TOLERANCE; 2], |rules| rules.map(tolerance));
+        // Older releases compare the distance from 1 with the tolerance, and in floating point 1.1 - 1 is a little more than 0.1.
+        1.0 - down..=if release.has(Fact::ToleranceIncludesItsBounds) { 1.0 + up } else { (1.0 + up).next_down() }
     }
 }
 

@@ -16,6 +16,7 @@ use rollscope_api::errors::ApiError;
 use rollscope_api::labels::{Selector, label_selector_as_selector};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -64,9 +65,17 @@ pub(super) fn sync(
 }
 
 impl Sync<'_, '_> {
+    fn has(&self, fact: Fact) -> bool {
+        self.controller.release.has(fact)
+    }
+
     fn find_target(&self) -> Result<(Resource, Object), String> {
         let (resource, key) = self.spec.target()?;
-        let missing = || ApiError::not_found(&resource.info().group_resource(), key.rsplit('/').next().unwrap_or_default()).message;
+        let subresource = if self.has(Fact::AutoscalerNamesMissingTarget) { "." } else { "/scale." };
+        let missing = || {
+            ApiError::not_found(&resource.info().group_resource().replacen('.', subresource, 1), key.rsplit('/').next().unwrap_or_default())
+                .message
+        };
         Ok((resource, self.client.0.store().get(resource, &key).ok_or_else(missing)?.clone()))
     }
 
@@ -74,6 +83,9 @@ impl Sync<'_, '_> {
         let (current, now) = (target.replicas().unwrap_or(0), self.now);
         self.set(ABLE_TO_SCALE, true, "SucceededGetScale", "the HPA controller was able to get the target's current scale");
         self.controller.histories.entry(self.metadata.key()).or_insert_with(|| History::new(current, now));
+        if self.has(Fact::AutoscalerGeneration) {
+            self.status.set("observedGeneration", Value::from(self.metadata.generation));
+        }
         self.status.set("currentMetrics", Value::null());
         self.status.set("currentReplicas", Value::from(current));
         let out_of_range =
@@ -107,7 +119,7 @@ impl Sync<'_, '_> {
             self.record(Reason::Warning("FailedComputeMetricsReplicas"), &message);
             return Err(self.give_up(SCALING_ACTIVE, "AmbiguousSelector", message));
         }
-        let situation = Situation { pods: &pods, metrics, current, tolerated: self.spec.tolerated(), now: self.now };
+        let situation = Situation { pods: &pods, metrics, current, tolerated: self.spec.tolerated(self.controller.release), now: self.now };
         let results: Vec<_> = self.spec.metrics().iter().map(|metric| metrics::read(metric, namespace, &situation)).collect();
         let statuses =
             results.iter().map(|result| result.as_ref().map_or_else(|_| Value::map([("type", "".into())]), |it| it.status.clone()));
@@ -139,7 +151,11 @@ impl Sync<'_, '_> {
         let in_namespace = self.controller.selectors.iter().filter(|(key, _)| key.split('/').next() == Some(&self.metadata.namespace));
         let selecting = in_namespace.filter(|(_, selector)| pods.iter().any(|pod| selector.matches(&pod.metadata.labels)));
         let keys: Vec<&str> = selecting.map(|(key, _)| key.as_str()).collect();
-        (keys.len() > 1).then(|| format!("pods by selector {own} are controlled by multiple HPAs: [{}]", keys.join(" ")))
+        let [first, second, ..] = keys[..] else { return None };
+        Some(match self.has(Fact::AmbiguousSelectorGivesExamples) {
+            true => format!("pods by selector {own} are controlled by more than one HPA (e.g. [{first} {second}])"),
+            false => format!("pods by selector {own} are controlled by multiple HPAs: [{}]", keys.join(" ")),
+        })
     }
 
     fn choose(&mut self, current: i32, Reading { proposal, name, .. }: Reading) -> Choice {
@@ -186,6 +202,9 @@ impl Sync<'_, '_> {
             let message = format!("the HPA controller was able to update the target scale to {desired}");
             self.set(ABLE_TO_SCALE, true, "SucceededRescale", &message);
             self.record(Reason::Normal("SuccessfulRescale"), &event);
+            if self.has(Fact::ScaledToZeroCondition) {
+                self.set("ScaledToZero", false, "NotScaledToZero", "the HPA controller did not scale the workload to zero");
+            }
             self.history().note_change(spec, change, now);
             self.status.set("lastScaleTime", Value::from(now.api().to_string()));
         }

@@ -4,6 +4,7 @@ use super::bounds::ceiling;
 use super::decision::DeploymentDecision;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::ObjectMeta;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 
 /// The revision of a ReplicaSet, or the current one of a Deployment.
@@ -29,8 +30,14 @@ pub fn revision(replica_set: &ReplicaSet) -> Option<i64> {
 }
 
 /// Reads one of the two size annotations. Returns `None` unless it is a number from 0 to 2147483647, without a sign.
-pub fn size(replica_set: &ReplicaSet, key: &str) -> Option<i32> {
-    replica_set.metadata.annotation(key).filter(|text| text.starts_with(|first: char| first.is_ascii_digit()))?.parse().ok()
+///
+/// 1.31 takes any number of 64 bits, and keeps the lower 32.
+pub fn size(release: Release, replica_set: &ReplicaSet, key: &str) -> Option<i32> {
+    let text = replica_set.metadata.annotation(key)?;
+    if !release.has(Fact::SizeAnnotationsAreChecked) {
+        return Some(text.parse::<i64>().ok()? as i32);
+    }
+    text.parse().ok().filter(|_| text.starts_with(|first: char| first.is_ascii_digit()))
 }
 
 /// Notes the size of the Deployment in one of its ReplicaSets. Returns whether that changes anything.

@@ -25,6 +25,7 @@ pub(super) const FOUND_NEW_REPLICA_SET: State = State { kind: PROGRESSING, statu
 pub(super) const UNDER_WAY: State = State { kind: PROGRESSING, status: "True", reason: "ReplicaSetUpdated" };
 pub(super) const COMPLETE: State = State { kind: PROGRESSING, status: "True", reason: "NewReplicaSetAvailable" };
 pub const TIMED_OUT: State = State { kind: PROGRESSING, status: "False", reason: "ProgressDeadlineExceeded" };
+pub const CREATION_REFUSED: State = State { kind: PROGRESSING, status: "False", reason: "ReplicaSetCreateError" };
 pub(super) const PAUSED: State = State { kind: PROGRESSING, status: "Unknown", reason: "DeploymentPaused" };
 pub(super) const RESUMED: State = State { kind: PROGRESSING, status: "Unknown", reason: "DeploymentResumed" };
 

@@ -1,6 +1,6 @@
 //! The Deployment controller: rolls out a Deployment's template by creating and resizing ReplicaSets.
 //!
-//! Corresponds to pkg/controller/deployment of Kubernetes 1.36. The rules are pure functions that return a [`DeploymentDecision`] with its
+//! Corresponds to pkg/controller/deployment. The rules are pure functions that return a [`DeploymentDecision`] with its
 //! numbers: start with `rolling.rs`. `sync.rs` asks them in turn and carries their decisions out. The controller has no state of its own.
 //! Sums of 32 bits wrap, as they do in Kubernetes. Leaves out logs, metrics and namespaces that are being deleted.
 
@@ -28,6 +28,7 @@ use crate::object::Resource;
 use decision::DeploymentDecision;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Release;
 use rollscope_api::replica_set::ReplicaSet;
 use sync::Sync;
 
@@ -35,7 +36,7 @@ use sync::Sync;
 const MAX_RETRIES: u32 = 15;
 
 /// Adds the Deployments that a change concerns to the queue.
-pub(super) fn on_change(change: &Change, caches: &Caches, queue: &mut WorkQueue) {
+pub(super) fn on_change(release: Release, change: &Change, caches: &Caches, queue: &mut WorkQueue) {
     match change.resource {
         Resource::Deployments => queue.add(change.key()),
         Resource::ReplicaSets => {
@@ -44,7 +45,7 @@ pub(super) fn on_change(change: &Change, caches: &Caches, queue: &mut WorkQueue)
         }
         _ => {
             let (Some(gone), None) = change.of::<Pod>() else { return };
-            recreate::waited_for(gone, caches).into_iter().for_each(|deployment| queue.add(&deployment.metadata.key()));
+            recreate::waited_for(release, gone, caches).into_iter().for_each(|deployment| queue.add(&deployment.metadata.key()));
         }
     }
 }

@@ -6,14 +6,14 @@ use super::history::highest_revisions;
 use super::replica_sets::{POD_TEMPLATE_HASH, ReplicaSets};
 use super::rolling::next_size;
 use crate::object::Kind;
-use ecow::{EcoString, eco_vec};
+use ecow::{EcoString, eco_format, eco_vec};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::labels::LabelSelector;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::generate_replica_set_name;
 use rollscope_api::pod::PodTemplateSpec;
 use rollscope_api::pod_template_hash::compute_hash_of_parts;
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
 use std::rc::Rc;
 
@@ -31,7 +31,10 @@ pub(super) fn create(
     let (mut template, mut selector) = (PodTemplateSpec::clone(&spec.template), LabelSelector::clone(&spec.selector));
     template.metadata.label(POD_TEMPLATE_HASH, hash.as_str());
     selector.match_labels.insert(POD_TEMPLATE_HASH.to_string(), hash.clone());
-    let replica_set: EcoString = generate_replica_set_name(&deployment.metadata.name, &hash).into();
+    let replica_set: EcoString = match release.has(Fact::LongNamesAreCut) {
+        true => generate_replica_set_name(&deployment.metadata.name, &hash).into(),
+        false => eco_format!("{}-{hash}", deployment.metadata.name),
+    };
     let mut metadata = ObjectMeta {
         name: replica_set.clone(),
         namespace: deployment.metadata.namespace.clone(),

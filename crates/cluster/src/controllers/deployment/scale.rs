@@ -6,21 +6,22 @@ use super::bounds::{Bounds, ceiling};
 use super::decision::{DeploymentDecision, Fraction, Share, SizeChange};
 use super::replica_sets::{ReplicaSets, birth, is_active, total};
 use rollscope_api::deployment::{Deployment, DeploymentStrategy};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// Returns a decision if `spec.replicas` has changed since a ReplicaSet with replicas was last scaled.
-pub fn detect(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
+pub fn detect(release: Release, deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
     let replicas = deployment.spec.replicas;
     replica_sets.all().filter(|each| is_active(each)).find_map(|active| {
-        let desired = annotations::size(active, DESIRED_REPLICAS_ANNOTATION).filter(|&desired| desired != replicas)?;
+        let desired = annotations::size(release, active, DESIRED_REPLICAS_ANNOTATION).filter(|&desired| desired != replicas)?;
         Some(DeploymentDecision::ScalingEvent { replica_set: active.metadata.name.clone(), desired, replicas })
     })
 }
 
 /// Decides the sizes of the ReplicaSets after the Deployment was scaled. Returns `None` if there is nothing to do.
-pub fn next_step(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
+pub fn next_step(release: Release, deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
     if let Some(only) = only_one_to_scale(replica_sets) {
         let size = SizeChange::of(only, deployment.spec.replicas);
         return (size.from != size.to).then_some(DeploymentDecision::OnlyReplicaSetScaled(size));
@@ -30,7 +31,7 @@ pub fn next_step(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<
         return Some(DeploymentDecision::OldReplicaSetsNotNeeded { old: newest_first.map(|old| SizeChange::of(old, 0)).collect() });
     }
     let active = newest_first.chain(replica_sets.new.iter().filter(|new| is_active(new)));
-    (deployment.spec.strategy != DeploymentStrategy::Recreate).then(|| distribute(deployment, active.collect()))
+    (deployment.spec.strategy != DeploymentStrategy::Recreate).then(|| distribute(release, deployment, active.collect()))
 }
 
 /// Returns the only ReplicaSet with replicas, or the newest one if none has any.
@@ -59,12 +60,15 @@ pub fn sort_by_size(replica_sets: &mut [&Rc<ReplicaSet>], to_add: i32) {
 ///
 /// Example: a Deployment with maxSurge 3 is scaled from 10 to 15 replicas, while its ReplicaSets have 8 and 5. There can be 18 Pods now
 /// instead of 13. The first ReplicaSet gets round(8 * 18 / 13) - 8 = 3 more, and the second round(5 * 18 / 13) - 5 = 2 more.
-pub fn share(deployment: &Deployment, replica_set: &ReplicaSet, to_add: i32, left: i32) -> Share {
+pub fn share(release: Release, deployment: &Deployment, replica_set: &ReplicaSet, to_add: i32, left: i32) -> Share {
     let (size, max_replicas) = (replica_set.spec.replicas, ceiling(&deployment.spec));
     // Without the annotation, the current number of replicas serves as an estimate.
-    let estimates = annotations::size(replica_set, MAX_REPLICAS_ANNOTATION).into_iter().chain([deployment.status.replicas]);
-    let max_replicas_before = estimates.filter(|_| deployment.spec.replicas != 0).find(|&before| before != 0);
+    let estimates = annotations::size(release, replica_set, MAX_REPLICAS_ANNOTATION).into_iter().chain([deployment.status.replicas]);
+    let max_replicas_before =
+        estimates.filter(|_| deployment.spec.replicas != 0).find(|&before| before != 0 || !release.has(Fact::SizeAnnotationsAreChecked));
     let in_proportion = match max_replicas_before {
+        // Go on amd64 converts infinity to the lowest integer.
+        Some(0) => i32::MIN,
         Some(before) => divide_and_round(size.wrapping_mul(max_replicas), before),
         None if deployment.spec.replicas == 0 => 0,
         None => size,
@@ -81,7 +85,7 @@ pub fn share(deployment: &Deployment, replica_set: &ReplicaSet, to_add: i32, lef
 }
 
 /// Distributes `spec.replicas` + maxSurge over the ReplicaSets that have replicas. The first one gets what rounding leaves over.
-fn distribute(deployment: &Deployment, mut active: Vec<&Rc<ReplicaSet>>) -> DeploymentDecision {
+fn distribute(release: Release, deployment: &Deployment, mut active: Vec<&Rc<ReplicaSet>>) -> DeploymentDecision {
     let replicas = deployment.spec.replicas;
     let allowed_size = if replicas > 0 { ceiling(&deployment.spec) } else { 0 };
     let all_replicas = total(active.iter().copied(), |each| each.spec.replicas);
@@ -89,7 +93,7 @@ fn distribute(deployment: &Deployment, mut active: Vec<&Rc<ReplicaSet>>) -> Depl
     sort_by_size(&mut active, to_add);
     let (mut shares, mut left) = (Vec::new(), to_add);
     for replica_set in active {
-        let share = share(deployment, replica_set, to_add, left);
+        let share = share(release, deployment, replica_set, to_add, left);
         left = left.wrapping_sub(share.proportion);
         shares.push(share);
     }

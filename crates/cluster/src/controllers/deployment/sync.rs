@@ -14,6 +14,7 @@ use crate::object::Resource;
 use rollscope_api::deployment::{Deployment, DeploymentStatus, DeploymentStrategy};
 use rollscope_api::errors::ApiError;
 use rollscope_api::go_text::quote;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use std::rc::Rc;
 
@@ -25,6 +26,7 @@ pub(super) struct Sync<'a, 'server> {
     deployment: Deployment,
     /// The ReplicaSets before this sync resized any. The rules and the status go by them.
     replica_sets: ReplicaSets,
+    release: Release,
     /// The ReplicaSets that this sync resized, as they are stored now.
     resized: Vec<Rc<ReplicaSet>>,
     decisions: Vec<Decision>,
@@ -41,7 +43,8 @@ impl<'a, 'server> Sync<'a, 'server> {
         client: DeploymentClient<'server>,
     ) -> (Vec<Decision>, Outcome) {
         let (replica_sets, resized, decisions) = Default::default();
-        let mut sync = Sync { deployment: cached.clone(), replica_sets, resized, decisions, caches, queue, client };
+        let mut sync =
+            Sync { deployment: cached.clone(), replica_sets, release: client.0.release(), resized, decisions, caches, queue, client };
         let outcome = sync.take_next_step();
         (sync.decisions, outcome)
     }
@@ -65,7 +68,7 @@ impl<'a, 'server> Sync<'a, 'server> {
             (true, rollback) => {
                 self.decisions.push(Decision::Paused);
                 self.renew_new_replica_set()?;
-                self.carry_out(scale::next_step(&self.deployment, &self.replica_sets))?;
+                self.carry_out(scale::next_step(self.release, &self.deployment, &self.replica_sets))?;
                 self.carry_out(history::clean_up(&self.deployment, &self.replica_sets).filter(|_| rollback.is_none()))?;
                 self.report_counts()
             }
@@ -79,8 +82,8 @@ impl<'a, 'server> Sync<'a, 'server> {
             // Kubernetes renews it twice from the cached version, so the sync ends in a conflict.
             self.client.update_replica_set(&renewed)?;
         }
-        if self.carry_out_any(scale::detect(&self.deployment, &self.replica_sets))? {
-            self.carry_out(scale::next_step(&self.deployment, &self.replica_sets))?;
+        if self.carry_out_any(scale::detect(self.release, &self.deployment, &self.replica_sets))? {
+            self.carry_out(scale::next_step(self.release, &self.deployment, &self.replica_sets))?;
             return self.report_counts();
         }
         let is_at_rest = match self.deployment.spec.strategy {
@@ -107,7 +110,7 @@ impl<'a, 'server> Sync<'a, 'server> {
 
     /// Returns whether all old Pods are gone.
     fn recreate(&mut self) -> Outcome<bool> {
-        if self.carry_out_any(recreate::remove_old(&self.replica_sets, &self.caches.pods))? {
+        if self.carry_out_any(recreate::remove_old(self.release, &self.deployment, &self.replica_sets, &self.caches.pods))? {
             return Ok(false);
         }
         self.create_new_replica_set()?;
@@ -187,11 +190,11 @@ impl<'a, 'server> Sync<'a, 'server> {
         if self.replica_sets.new.is_some() {
             return Ok(());
         }
-        let (new, decisions) =
-            new_replica_set::create(self.client.0.release(), &self.deployment, &self.replica_sets).map_err(SyncError::Other)?;
+        let (new, decisions) = new_replica_set::create(self.release, &self.deployment, &self.replica_sets).map_err(SyncError::Other)?;
         self.decisions.extend(decisions);
         let (key, size) = (new.metadata.key(), SizeChange { from: 0, ..SizeChange::of(&new, new.spec.replicas) });
-        let Some(created) = self.client.create_replica_set(new)? else {
+        let response = self.client.create_replica_set(new);
+        let Some(created) = response.inspect_err(|error| self.report_refusal(&size.replica_set, error))? else {
             // If the caches do not show that ReplicaSet yet, it may be the Deployment's own.
             if self.caches.get::<ReplicaSet>(&key).is_some() {
                 self.decisions.push(new_replica_set::count_collision(&mut self.deployment, size.replica_set.clone()));
@@ -199,7 +202,7 @@ impl<'a, 'server> Sync<'a, 'server> {
             }
             return Err(ApiError::already_exists(&Resource::ReplicaSets.info().group_resource(), &size.replica_set).into());
         };
-        self.report_resize(&size);
+        self.report_resize(&size, None);
         self.announce(&created, Some((conditions::NEW_REPLICA_SET_CREATED, "Created")))?;
         self.replica_sets.new = Some(created);
         Ok(())
@@ -250,27 +253,54 @@ impl<'a, 'server> Sync<'a, 'server> {
         let current = resized.unwrap_or_else(|| self.replica_sets.named(&size.replica_set));
         let Some(update) = annotations::resized(&self.deployment, current, size.to, decision) else { return Ok(()) };
         self.resized.push(self.client.update_replica_set(&update)?);
-        self.report_resize(size);
+        self.report_resize(size, Some(decision));
         Ok(())
     }
 
-    fn report_resize(&mut self, SizeChange { replica_set, from, to }: &SizeChange) {
-        if from != to {
-            let direction = if from < to { "up" } else { "down" };
-            let message = format!("Scaled {direction} replica set {replica_set} from {from} to {to}");
-            self.client.record(&self.deployment, Reason::Normal("ScalingReplicaSet"), &message);
+    /// There is no decision to resize a ReplicaSet that is created.
+    fn report_resize(&mut self, SizeChange { replica_set, from, to }: &SizeChange, decision: Option<&Decision>) {
+        if from == to {
+            return;
         }
+        let (grows, sizes) = match decision {
+            _ if self.release.has(Fact::ScalingEventsSayFromTo) => (from < to, format!("from {from} to {to}")),
+            None => (from < to, format!("to {to}")),
+            // The direction is that of the whole Deployment, so a ReplicaSet can be "scaled down to 6 from 5".
+            Some(Decision::ProportionalScaling { to_add, .. }) => (*to_add > 0, format!("to {to} from {from}")),
+            Some(_) => (from < to, format!("to {to} from {from}")),
+        };
+        let message = format!("Scaled {} replica set {replica_set} {sizes}", if grows { "up" } else { "down" });
+        self.client.record(&self.deployment, Reason::Normal("ScalingReplicaSet"), &message);
+    }
+
+    /// Reports that the API server has refused the new ReplicaSet.
+    fn report_refusal(&mut self, replica_set: &str, error: &SyncError) {
+        if *error == SyncError::Crashed {
+            return;
+        }
+        let message = format!("Failed to create new replica set {}: {error}", quote(replica_set));
+        if progress::deadline_seconds(&self.deployment).is_some() {
+            conditions::CREATION_REFUSED.set(&mut self.deployment.status, &message, self.client.now().api());
+            let _ignored = self.client.update_status(&self.deployment);
+        }
+        self.client.record(&self.deployment, Reason::Warning(conditions::CREATION_REFUSED.reason), &message);
+    }
+
+    fn count(&self) -> DeploymentStatus {
+        let status = status::count(&self.deployment, &self.replica_sets, self.client.now().api());
+        let terminating_replicas = status.terminating_replicas.filter(|_| self.release.has(Fact::TerminatingReplicas));
+        DeploymentStatus { terminating_replicas, ..status }
     }
 
     /// Updates the status, but leaves the progress of the rollout alone.
     fn report_counts(&mut self) -> Outcome {
-        self.write_status(status::count(&self.deployment, &self.replica_sets, self.client.now().api()))
+        self.write_status(self.count())
     }
 
     /// Updates the status during a rollout. If it stays the same, looks again after the progress deadline.
     fn report_progress(&mut self) -> Outcome {
         let now = self.client.now();
-        let mut status = status::count(&self.deployment, &self.replica_sets, now.api());
+        let mut status = self.count();
         self.decisions.extend(progress::judge(&self.deployment, &self.replica_sets, &mut status, now));
         status::copy_replica_failure(&self.replica_sets, &mut status);
         if status == self.deployment.status {

@@ -11,16 +11,21 @@ use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::{Node, Taint, UNSCHEDULABLE_TAINT};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::time::Time;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
 
 const MONITOR_PERIOD: Duration = Duration::from_secs(5);
-const GRACE_PERIOD: Duration = Duration::from_secs(50);
 
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 const NO_SCHEDULE: &str = "NoSchedule";
+
+/// Returns for how long a node may be silent and still count as Ready.
+pub fn grace_period(release: Release) -> Duration {
+    Duration::from_secs(if release.has(Fact::LongerNodeGracePeriod) { 50 } else { 40 })
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct NodeLifecycle {
@@ -114,12 +119,15 @@ impl NodeLifecycle {
 
     /// Marks a node that has been silent for too long, and its Pods. Returns whether it is Ready afterwards.
     fn judge(&mut self, node: &Rc<Node>, client: &mut NodeControllerClient<'_>) -> bool {
-        let (name, now) = (&node.metadata.name, client.now());
-        if node.is_ready() && now <= self.known[name].heard_at + GRACE_PERIOD {
+        let (name, now, release) = (&node.metadata.name, client.now(), client.0.release());
+        if node.is_ready() && now <= self.known[name].heard_at + grace_period(release) {
             self.spare(node, client);
             return true;
         }
-        if !has_taint(node, UNREACHABLE, NO_EXECUTE) {
+        if node.is_ready() && !release.has(Fact::NodeTaintsComeTogether) {
+            // The taint follows the condition that the node had before this look.
+            self.spare(node, client);
+        } else if !has_taint(node, UNREACHABLE, NO_EXECUTE) {
             self.line.join(name);
         }
         if node.is_ready() {

@@ -4,6 +4,8 @@ mod eviction;
 mod lifecycle;
 mod tainting;
 
+pub use lifecycle::grace_period;
+
 use crate::apiserver::ApiServer;
 use crate::apiserver::clients::{Connection, NodeControllerClient, Session};
 use crate::apiserver::store::Change;

@@ -8,11 +8,13 @@ use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Release;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct CandidateIndex {
+    release: Release,
     /// Nodes are numbered as they appear. Unbound Pods count as being on the node with the empty name.
     node_numbers: BTreeMap<EcoString, usize>,
     groups: BTreeMap<GroupKey, BTreeMap<BucketKey, Bucket>>,
@@ -34,6 +36,10 @@ struct Bucket {
 }
 
 impl CandidateIndex {
+    pub(super) fn new(release: Release) -> CandidateIndex {
+        CandidateIndex { release, ..CandidateIndex::default() }
+    }
+
     /// Applies a change to a Pod. `old` is `None` for a creation, `new` for a deletion.
     pub(super) fn update(&mut self, old: Option<&Pod>, new: Option<&Pod>) {
         if let Some(old) = old.filter(|pod| pod.is_active()) {
@@ -58,7 +64,7 @@ impl CandidateIndex {
     }
 
     fn insert(&mut self, pod: &Pod) {
-        let (candidate, next_number) = (Candidate::new(pod), self.node_numbers.len());
+        let (candidate, next_number) = (Candidate::new(pod, self.release), self.node_numbers.len());
         let node = *self.node_numbers.entry(pod.node_name.clone()).or_insert(next_number);
         let buckets = self.groups.entry(GroupKey::of(pod)).or_default();
         let spread = Spread::of(&candidate);
@@ -69,7 +75,7 @@ impl CandidateIndex {
 
     fn remove(&mut self, pod: &Pod) {
         let group = GroupKey::of(pod);
-        let key = BucketKey { node: self.node_numbers[&pod.node_name], standing: Candidate::new(pod).standing() };
+        let key = BucketKey { node: self.node_numbers[&pod.node_name], standing: Candidate::new(pod, self.release).standing() };
         let buckets = self.groups.get_mut(&group).expect("every active Pod is in its group");
         let bucket = buckets.get_mut(&key).expect("every active Pod has a bucket");
         let index = bucket.pods.binary_search_by_key(&pod.metadata.uid, |other| other.uid).expect("every active Pod is in its bucket");
@@ -92,7 +98,7 @@ pub(super) struct Ranks<'a> {
 impl Ranks<'_> {
     pub(super) fn candidate(&self, pod: &Pod) -> Candidate {
         let rank = self.index.node_numbers.get(&pod.node_name).map_or(0, |&node| self.by_node[node]);
-        Candidate { rank, ..Candidate::new(pod) }
+        Candidate { rank, ..Candidate::new(pod, self.index.release) }
     }
 
     /// Returns the `count` Pods of these groups that are deleted first, in order. Returns `None` if their order may have cycles,
@@ -143,7 +149,7 @@ struct SortKey {
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 struct Seniority {
     ready_for: Option<i32>,
-    restarts: Reverse<i32>,
+    restarts: Reverse<(i32, i32)>,
     age: i32,
 }
 
@@ -158,7 +164,7 @@ impl Seniority {
 #[derive(Clone, Copy, Debug)]
 struct Spread {
     ready_since: [Option<i64>; 2],
-    restarts: [i32; 2],
+    restarts: [(i32, i32); 2],
     created: [i64; 2],
 }
 
@@ -246,7 +252,7 @@ mod tests {
             let (count, now) = (1 + random.below(20) as usize, SimTime::from_millis(18_000 + random.below(30_000)));
             let Some(first) = index.rank_by(|_| true).first(|_| true, count, now) else { continue };
             let rank = |pod: &Pod| pods.iter().filter(|other| other.node_name == pod.node_name).count() as i32;
-            let all: Vec<_> = pods.iter().map(|pod| Candidate { rank: rank(pod), ..Candidate::new(pod) }).collect();
+            let all: Vec<_> = pods.iter().map(|pod| Candidate { rank: rank(pod), ..Candidate::new(pod, index.release) }).collect();
             assert_eq!(first, first_for_deletion(&all, count, now), "seed {seed}");
             answered += 1;
         }

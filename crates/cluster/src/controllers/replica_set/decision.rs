@@ -90,6 +90,8 @@ pub enum RankingRule {
     ReadyTime(i32, i32),
     /// Its containers have restarted more often.
     Restarts(i32, i32),
+    /// Its sidecars have restarted more often.
+    SidecarRestarts(i32, i32),
     /// It is younger. The numbers are binary logarithms of nanoseconds.
     CreationTime(i32, i32),
     /// The times are of the same order of magnitude, and its UID is lower.

@@ -1,8 +1,9 @@
 //! The ReplicaSet controller: keeps the number of a ReplicaSet's Pods at `spec.replicas`.
 //!
-//! Corresponds to pkg/controller/replicaset of Kubernetes 1.36. `sync.rs` writes; the other files are rules that only read. Leaves out
+//! Corresponds to pkg/controller/replicaset. `sync.rs` writes; the other files are rules that only read. Leaves out
 //! namespaces that are being deleted.
 
+mod availability;
 mod candidates;
 mod census;
 pub mod decision;
@@ -20,24 +21,34 @@ use crate::apiserver::clients::ReplicaSetClient;
 use crate::apiserver::store::{Change, Key};
 use crate::object::Resource;
 use crate::time::SimTime;
+use availability::Availability;
 use candidates::CandidateIndex;
 use census::Census;
 use decision::{ReplicaSetDecision, Victim};
 use rollscope_api::pod::Pod;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use std::collections::BTreeMap;
-use std::time::Duration;
 use sync::{Sync, Written};
 use victims::Selection;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct ReplicaSetController {
+    release: Release,
     /// The last writes for each ReplicaSet. They only matter if changes are delivered with a delay.
     written: BTreeMap<Key, Written>,
     candidates: CandidateIndex,
 }
 
 impl ReplicaSetController {
+    pub(super) fn new(release: Release) -> ReplicaSetController {
+        ReplicaSetController { release, written: BTreeMap::new(), candidates: CandidateIndex::new(release) }
+    }
+
+    pub(super) fn last_look(&self, key: &str) -> Option<SimTime> {
+        self.written.get(key).map(|written| written.looked_at)
+    }
+
     /// Adds the ReplicaSets that a change concerns to the queue.
     pub(super) fn on_change(&mut self, change: &Change, caches: &Caches, queue: &mut WorkQueue, now: SimTime) {
         if change.resource == Resource::ReplicaSets {
@@ -57,7 +68,8 @@ impl ReplicaSetController {
             (Some(old), Some(new)) if new.is_ready() && !old.is_ready() => {
                 wake([Some(old), Some(new)]);
                 if let Some(owner) = caches.controller_of::<ReplicaSet>(&new.metadata) {
-                    queue.add_after(&owner.metadata.key(), now, Duration::from_secs(owner.spec.min_ready_seconds.try_into().unwrap_or(0)));
+                    let delay = Availability { release: self.release, replica_set: owner, now }.look_after_readiness();
+                    queue.add_after(&owner.metadata.key(), now, delay);
                 }
             }
             _ => wake([old, new]),
@@ -73,7 +85,8 @@ impl ReplicaSetController {
         client: ReplicaSetClient<'_>,
     ) -> Vec<ReplicaSetDecision> {
         let now = client.now();
-        if self.written.get(key).is_some_and(|written| written.counted > caches.version) {
+        let is_behind = self.written.get(key).is_some_and(|written| written.counted > caches.version);
+        if is_behind && self.release.has(Fact::ReplicaSetsWaitForTheirCache) {
             queue.add_rate_limited(key, now);
             return Vec::new();
         }

@@ -7,6 +7,7 @@ use crate::sort;
 use crate::time::SimTime;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
+use rollscope_api::release::{Fact, Release};
 use std::cmp::Ordering;
 
 /// Models `PodDeletionCost`.
@@ -25,8 +26,8 @@ pub struct Candidate {
     pub deletion_cost: i32,
     /// The number of related Pods on the same node.
     pub rank: i32,
-    /// The highest restart count of its containers.
-    pub restarts: i32,
+    /// The highest restart count of its regular containers, and that of its sidecars.
+    pub restarts: (i32, i32),
     pub created: i64,
 }
 
@@ -41,7 +42,7 @@ pub(super) struct Standing {
 
 impl Candidate {
     /// Leaves the rank at 0. Adds the UID to the creation time, so that Pods created in the same second are ordered.
-    pub(super) fn new(pod: &Pod) -> Candidate {
+    pub(super) fn new(pod: &Pod, release: Release) -> Candidate {
         let nanoseconds = |time: rollscope_api::time::Time| time.since_zero().saturating_mul(1_000_000_000);
         let created = pod.metadata.creation_timestamp.map_or(0, nanoseconds);
         let uid = pod.metadata.uid;
@@ -53,7 +54,10 @@ impl Candidate {
             ready_since: pod.ready_since().map(nanoseconds),
             deletion_cost: pod.metadata.annotation(POD_DELETION_COST).map_or(0, deletion_cost),
             rank: 0,
-            restarts: pod.status.container_statuses.iter().map(|c| c.restart_count).max().unwrap_or(0),
+            restarts: (
+                pod.status.container_statuses.iter().map(|c| c.restart_count).max().unwrap_or(0),
+                if release.has(Fact::SidecarRestartsRankPods) { sidecar_restarts(pod) } else { 0 },
+            ),
             created: created.saturating_add_unsigned(uid.0),
         }
     }
@@ -61,6 +65,12 @@ impl Candidate {
     pub(super) fn standing(&self) -> Standing {
         Standing { assigned: self.assigned, phase: self.phase, ready: self.ready, deletion_cost: self.deletion_cost }
     }
+}
+
+fn sidecar_restarts(pod: &Pod) -> i32 {
+    let is_sidecar = |name: &str| pod.spec.lasting_containers().any(|container| container.text("name") == name);
+    let restarted = pod.status.init_container_statuses.iter().filter(|status| status.restart_count > 0 && is_sidecar(&status.name));
+    restarted.map(|status| status.restart_count).max().unwrap_or(0)
 }
 
 /// Returns 0 if the text is invalid. Models `GetDeletionCostFromPodAnnotations`.
@@ -91,7 +101,8 @@ pub fn less(a: &Candidate, b: &Candidate, now: SimTime) -> Option<RankingRule> {
         (a.deletion_cost.cmp(&b.deletion_cost), RankingRule::DeletionCost(a.deletion_cost, b.deletion_cost)),
         (b.rank.cmp(&a.rank), RankingRule::DoubledUp(a.rank, b.rank)),
         by_age([a, b].map(|pod| pod.ready_since.filter(|_| pod.ready)), RankingRule::ReadyTime),
-        (b.restarts.cmp(&a.restarts), RankingRule::Restarts(a.restarts, b.restarts)),
+        (b.restarts.0.cmp(&a.restarts.0), RankingRule::Restarts(a.restarts.0, b.restarts.0)),
+        (b.restarts.1.cmp(&a.restarts.1), RankingRule::SidecarRestarts(a.restarts.1, b.restarts.1)),
         by_age([Some(a.created), Some(b.created)], RankingRule::CreationTime),
     ];
     let (order, rule) = criteria.into_iter().find(|(order, _)| order.is_ne())?;

@@ -1,5 +1,6 @@
 //! One sync of a ReplicaSet: sends the requests that its rules call for, and records their outcome.
 
+use super::availability::Availability;
 use super::census::{self, Census};
 use super::decision::ReplicaSetDecision;
 use super::status;
@@ -9,6 +10,7 @@ use crate::apiserver::store::Key;
 use crate::controllers::SyncError;
 use crate::controllers::caches::Caches;
 use crate::object::Kind;
+use crate::time::SimTime;
 use ecow::{EcoString, eco_format, eco_vec};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::is_dns1123_subdomain;
@@ -23,10 +25,12 @@ const BURST: i32 = 500;
 /// consistency store, which keep a controller from doing the same thing twice.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Written {
-    /// The last creation, adoption or status. Until the caches show it, the ReplicaSet is not synced.
+    /// The last creation, adoption or status. Until the caches show it, the ReplicaSet is not synced (since 1.36).
     pub(super) counted: u64,
-    /// The last deletion. Until the caches show it, no Pod is created or deleted.
-    deleted: u64,
+    /// The last creation or deletion. Until the caches show it, no Pod is created or deleted.
+    expected: u64,
+    /// The time of the last sync that counted the Pods.
+    pub(super) looked_at: SimTime,
 }
 
 pub(super) struct Sync<'a, 'server> {
@@ -38,19 +42,22 @@ pub(super) struct Sync<'a, 'server> {
 }
 
 impl Sync<'_, '_> {
-    /// Returns the time after which a Pod becomes available, if one is waiting for that.
+    /// Returns the time after which to look for Pods that have become available, if that is needed.
     pub(super) fn run(&mut self, selection: &Selection<'_>) -> Result<Option<Duration>, SyncError> {
         let (replica_set, now) = (self.replica_set, self.client.now());
         let pods = self.claim_pods()?;
         let missing = replica_set.spec.replicas.saturating_sub(pods.active).clamp(-BURST, BURST);
         let mut failure = None;
-        if self.written.deleted > self.caches.version {
+        if self.written.expected > self.caches.version {
             self.decisions.push(ReplicaSetDecision::ExpectationsPending);
         } else if replica_set.metadata.deletion_timestamp.is_none() && missing != 0 {
             failure = if missing > 0 { self.create_pods(missing, &pods) } else { self.delete_pods(-missing, &pods, selection) };
         }
-        self.write_status(&status::of(replica_set, &pods, failure.as_ref(), now))?;
-        failure.map_or(Ok(status::next_check(replica_set, &pods, now)), Err)
+        let availability = Availability { release: self.client.0.release(), replica_set, now };
+        let status = status::of(availability, &pods, failure.as_ref());
+        self.write_status(&status)?;
+        self.written.looked_at = now;
+        failure.map_or(Ok(availability.look_after_sync(&pods, &status)), Err)
     }
 
     /// Releases and adopts Pods, and counts those that belong to the ReplicaSet. Tries all of them before it returns an error.
@@ -105,7 +112,7 @@ impl Sync<'_, '_> {
         let response = self.client.create_pod(pod);
         match &response {
             Ok(pod) => {
-                self.written.counted = pod.metadata.resource_version;
+                [self.written.counted, self.written.expected] = [pod.metadata.resource_version; 2];
                 self.client.record(self.replica_set, Reason::Normal("SuccessfulCreate"), &["Created pod: ", &pod.metadata.name].concat());
             }
             Err(SyncError::Crashed) => {}
@@ -124,7 +131,7 @@ impl Sync<'_, '_> {
         requests.sort_unstable();
         let delete = |(key, name): &(Key, EcoString)| {
             if let Some(version) = self.client.delete_pod(key)? {
-                self.written.deleted = self.written.deleted.max(version);
+                self.written.expected = self.written.expected.max(version);
                 self.client.record(self.replica_set, Reason::Normal("SuccessfulDelete"), &["Deleted pod: ", name].concat());
             }
             Ok(())

@@ -13,6 +13,7 @@ use crate::timer_queue::TimerQueue;
 use ecow::EcoString;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodPhase};
+use rollscope_api::release::Release;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::Ipv4Addr;
 use std::rc::Rc;
@@ -28,6 +29,7 @@ pub(super) struct SimplePods {
     events: TimerQueue<PodEvent>,
     /// `None` if Pods have no addresses.
     pods_addressed: Option<u32>,
+    release: Release,
 }
 
 /// A Pod, and the state of it that is not part of the object.
@@ -79,8 +81,9 @@ enum EventKind {
 }
 
 impl SimplePods {
-    pub(super) fn new(watch: Watch, addresses: bool) -> SimplePods {
+    pub(super) fn new(watch: Watch, addresses: bool, release: Release) -> SimplePods {
         SimplePods {
+            release,
             watch,
             pods: BTreeMap::new(),
             arrivals: VecDeque::new(),
@@ -140,7 +143,7 @@ impl SimplePods {
     }
 
     fn schedule(&mut self, pod: Uid, at: SimTime, kind: EventKind) {
-        self.events.schedule(at, pod.0 as i64, PodEvent { pod, epoch: self.pods[&pod].epoch, kind });
+        self.events.schedule(at.on_the_dot(self.release), pod.0 as i64, PodEvent { pod, epoch: self.pods[&pod].epoch, kind });
     }
 }
 
