@@ -14,6 +14,7 @@ mod manifest;
 mod messages;
 mod next_step;
 mod records;
+mod release;
 mod share;
 mod store;
 mod terminal;
@@ -26,6 +27,7 @@ use crate::check::Findings;
 use crate::engine::Engine;
 use crate::engine::page::Page;
 use crate::words::set_language;
+use rollscope_api::release::Release;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -63,6 +65,8 @@ pub(crate) enum Action {
     Terminal(TerminalAction),
     Failures(FailuresAction),
     Assumptions(AssumptionsAction),
+    /// Replays the experiment in this release.
+    Release(Release),
     Records(RecordsAction),
     Display(DisplayAction),
     Share(ShareAction),
@@ -118,6 +122,7 @@ pub(crate) struct App {
     manifest: manifest::ManifestState,
     terminal: terminal::TerminalState,
     failures: failures::FailuresState,
+    last_switch: Option<release::Switch>,
     records: records::RecordsState,
     display: display::DisplayState,
     experiments: experiments::ExperimentsState,
@@ -160,6 +165,7 @@ impl Component for App {
             manifest: manifest::ManifestState::new(ctx),
             terminal: terminal::TerminalState::default(),
             failures: failures::FailuresState::default(),
+            last_switch: None,
             records: records::RecordsState::default(),
             display: display::DisplayState::new(settings),
             experiments: experiments::ExperimentsState::new(storage),
@@ -262,6 +268,7 @@ impl App {
             Action::Terminal(action) => self.act_on_terminal(ctx, action),
             Action::Failures(action) => self.act_on_failures(action),
             Action::Assumptions(action) => self.act_on_assumptions(action),
+            Action::Release(release) => self.switch_release(release),
             Action::Records(action) => self.act_on_records(action),
             Action::Display(action) => self.act_on_display(ctx, action),
             Action::Share(action) => self.act_on_share(ctx, action),

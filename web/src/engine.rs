@@ -8,6 +8,7 @@ use crate::browser::editor::Note;
 use crate::words::{language, place, t, tf};
 use page::PageMemory;
 use page::basis::Fixes;
+use rollscope_api::release::Release;
 use rollscope_kubectl::is_read_only;
 use rollscope_playground::branch::{Branch, Moved};
 use rollscope_playground::command::{Command, Input};
@@ -37,7 +38,9 @@ impl Engine {
     }
 
     pub(crate) fn first_experiment() -> Experiment {
-        Experiment::restore(FIRST_EXPERIMENT).expect("the first experiment is a valid scenario")
+        let mut experiment = Experiment::restore(FIRST_EXPERIMENT).expect("the first experiment is a valid scenario");
+        experiment.switch_release(Release::NEWEST);
+        experiment
     }
 
     pub(crate) fn experiment(&self) -> &Experiment {

@@ -214,6 +214,37 @@ fn hash_prints_the_label() {
 }
 
 #[test]
+fn a_flag_chooses_the_release() {
+    let folder = Folder::new("release");
+    assert_has(&folder.run("run web.yaml --release 1.31", 0).out, "Scaled up replica set nginx-deployment-75fd5cdd7 to 3\n");
+    assert_eq!(folder.run("hash web.yaml --release 1.31", 0).out, "75fd5cdd7\n");
+    let in_1_31 = SCENARIO.replace("cluster:\n", "cluster:\n  release: 1.31\n");
+    assert_eq!(folder.pipe(&in_1_31, "run -", 0).out, folder.pipe(SCENARIO, "run - --release 1.31", 0).out);
+    assert_eq!(folder.pipe(&in_1_31, "run - --release 1.36", 0).out, folder.pipe(SCENARIO, "run -", 0).out);
+    assert_has(&folder.run("run web.yaml --release 1.30", 2).err, "unknown release \"1.30\", want one of proposal, 1.15, 1.31,");
+}
+
+#[test]
+fn parity_notices_a_difference_in_a_scenario_that_goes_as_in_1_36() {
+    let folder = Folder::new("parity-of-releases");
+    for name in ["scenarios", "scenarios-faults", "releases/1.34"] {
+        fs::create_dir_all(folder.0.join(name)).expect("the target folder is writable");
+    }
+    let hashes = include_str!("../../../tests/conformance/releases/1.34/hashes.json");
+    let trace = include_str!("../../../tests/conformance/scenarios/one-replica-by-default.trace.jsonl");
+    folder.write("scenarios/one-replica-by-default.yaml", include_str!("../../../tests/conformance/scenarios/one-replica-by-default.yaml"));
+    let other_hashes = hashes.replace(": \"", ": \"b");
+    let other_counts = trace.replace("\"readyReplicas\":1,", "\"readyReplicas\":7,");
+    let other_output = trace.replace(" created", " made");
+    for (hashes, trace, code) in [(hashes, trace, 0), (&*other_hashes, trace, 1), (hashes, &*other_counts, 1), (hashes, &*other_output, 1)]
+    {
+        folder.write("releases/1.34/hashes.json", hashes);
+        folder.write("scenarios/one-replica-by-default.trace.jsonl", trace);
+        folder.run("parity releases", code);
+    }
+}
+
+#[test]
 fn parity_fails_on_a_difference() {
     let folder = Folder::new("parity");
     let trace = include_str!("../../../tests/conformance/scenarios/docs-update.trace.jsonl");

@@ -6,8 +6,7 @@
 use super::Report;
 use super::compare::{Comparison, compare};
 use super::json::text;
-use super::traces::compare_texts;
-use regex_lite::{Captures, Regex};
+use super::traces::{compare_texts, without_enum_descriptions};
 use rollscope_api::release::Release;
 use rollscope_manifest::lint::hash_template_in;
 use rollscope_playground::scenario::{ScenarioError, parse, trace};
@@ -15,6 +14,8 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
 const ALLOWANCE: &str = "the words of a release, the order of rows and their spacing are not compared: only 1.36 was recorded";
+const ROWS_OF_SOME_RELEASES: [&str; 4] =
+    ["was previously managed with", "creationTimestamp: null", "\"creationTimestamp\": null", "Kustomize Version"];
 
 /// Compares lines with the hashes of a manifest by release. A line without a manifest has that of the line in `manifests` with the same `about`.
 pub fn compare_hashes(name: &str, lines: &str, manifests: &str) -> Report {
@@ -46,29 +47,49 @@ pub fn compare_with_trace_of_1_36(
 ) -> Result<Report, ScenarioError> {
     let mut scenario = parse(scenario, None)?;
     scenario.config.release = release;
-    let translate = |found: &Captures<'_>| hashes.get(&found[0]).cloned().unwrap_or_else(|| found[0].to_string());
-    let recorded = pattern(r"\b[4-9b-f]{6,10}\b").replace_all(recorded, translate).replace(Release::V1_36.version(), release.version());
-    let mut report = compare_texts(name, &scenario, &essence(&recorded), &essence(&trace(&scenario)));
+    let recorded = with_hashes(recorded, &|hash| hashes.get(hash)).replace(Release::V1_36.version(), release.version());
+    let ours = with_hashes(&trace(&scenario), &|hash| hashes.values().find(|known| *known == hash));
+    let mut report = compare_texts(name, &scenario, &essence(&recorded), &essence(&ours));
     report.allowances.insert(ALLOWANCE, report.tallies.get("run").map_or(0, |runs| runs.total));
     Ok(report)
 }
 
-fn pattern(text: &str) -> Regex {
-    Regex::new(text).expect("the pattern is valid")
+/// Replaces each word that looks like a hash. One that was not recorded in both releases becomes `HASH`.
+fn with_hashes<'a>(trace: &str, replacement: &dyn Fn(&str) -> Option<&'a String>) -> String {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric();
+    let mut out = String::with_capacity(trace.len());
+    for part in trace.split_inclusive(is_separator) {
+        let word = part.trim_end_matches(is_separator);
+        let is_hash = word.len() >= 7 && word.bytes().all(|c| b"456789bcdf".contains(&c));
+        out.push_str(if is_hash { replacement(word).map_or("HASH", String::as_str) } else { word });
+        out.push_str(&part[word.len()..]);
+    }
+    out
+}
+
+/// Removes ` from 2` from the Events of scaling, where 1.31 has it in another place or not at all.
+fn without_former_sizes(line: &str) -> String {
+    let mut parts = line.split(" from ");
+    let first = parts.next().unwrap_or_default().to_string();
+    parts.fold(first, |text, part| match part.trim_start_matches(|c: char| c.is_ascii_digit()) {
+        rest if rest.len() < part.len() => text + rest,
+        _ => text + " from " + part,
+    })
 }
 
 /// Returns a trace without what differs between releases in every scenario.
 fn essence(trace: &str) -> String {
-    let from_to = |sizes: &Captures<'_>| format!("{} from {} to {}", &sizes[1], sizes.get(3).map_or("0", |from| from.as_str()), &sizes[2]);
-    let trace = pattern(r"(Scaled \w+ replica set \S+) to (\d+)(?: from (\d+))?").replace_all(trace, from_to);
-    let words = pattern(r#"^(Warning: resource \S+ was previously managed with|\s*"?creationTimestamp"?: null|Kustomize Version|\s*$)"#);
-    let mut lines: Vec<Value> = trace.lines().map(|line| serde_json::from_str(line).unwrap_or_else(|_| json!(line))).collect();
+    let parse = |line: &str| serde_json::from_str(&without_former_sizes(line)).unwrap_or_else(|_| json!(line));
+    let mut lines: Vec<Value> = trace.lines().map(parse).collect();
+    for line in lines.iter_mut().filter(|line| text(line, "run").contains(" explain ")) {
+        *line = without_enum_descriptions(line).unwrap_or_default();
+    }
     for line in lines.iter_mut().filter_map(Value::as_object_mut) {
         let command = line.get("run").and_then(Value::as_str).unwrap_or_default();
         let is_watch = [" -w", " --watch", " rollout status "].iter().any(|word| command.contains(word));
         for (key, items) in line.iter_mut().filter_map(|(key, member)| Some((key, member.as_array_mut()?))) {
             match key.as_str() {
-                "out" | "err" => *items = rows(items, &words, is_watch),
+                "out" | "err" => *items = rows(items, is_watch),
                 _ => items.iter_mut().filter_map(Value::as_object_mut).for_each(|object| drop(object.remove("terminatingReplicas"))),
             }
             if key == "replicaSets" {
@@ -80,9 +101,10 @@ fn essence(trace: &str) -> String {
 }
 
 /// Returns the rows that a command has printed, sorted. A watch prints one for each write, so its repetitions and times are left out.
-fn rows(printed: &[Value], words: &Regex, is_watch: bool) -> Vec<Value> {
+fn rows(printed: &[Value], is_watch: bool) -> Vec<Value> {
+    let is_common = |text: &str| !text.trim().is_empty() && !ROWS_OF_SOME_RELEASES.iter().any(|part| text.contains(part));
     let mut rows = Vec::new();
-    for (at, text) in printed.iter().filter_map(|row| Some((&row[0], row[1].as_str()?))).filter(|(_, text)| !words.is_match(text)) {
+    for (at, text) in printed.iter().filter_map(|row| Some((&row[0], row[1].as_str()?))).filter(|(_, text)| is_common(text)) {
         let text = text.replace(" from default namespace", "");
         let cells: Vec<&str> = text.split_whitespace().collect();
         let is_age = |cell: &str| cell.starts_with(|first: char| first.is_ascii_digit());

@@ -71,7 +71,7 @@ fn compare_with_allowance(
 }
 
 /// Removes each paragraph "Possible enum values", and the blank line before it, from the output of `kubectl explain`.
-fn without_enum_descriptions(run: &Value) -> Option<Value> {
+pub(crate) fn without_enum_descriptions(run: &Value) -> Option<Value> {
     let mut run = run.clone();
     let lines = run["out"].as_array_mut()?;
     while let Some(heading) = lines.iter().position(|line| line[1] == "    Possible enum values:") {

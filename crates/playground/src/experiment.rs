@@ -8,10 +8,12 @@ use crate::branch::Branch;
 use crate::command::{Command, Input};
 use crate::limits::LimitMet;
 use crate::records::Moment;
+use crate::release_change::with_names_of;
 use crate::scenario::{FirstView, Scenario, ScenarioError, parse};
 use crate::timed_moment::{TimedMoment, WithinInstant};
 use crate::what_if::Trial;
 use rollscope_api::limits::MAX_DESCRIBED_NODES;
+use rollscope_api::release::Release;
 use rollscope_cluster::cluster::{ClusterConfig, NodeGroup};
 use rollscope_cluster::time::SimTime;
 use serde::{Deserialize, Serialize};
@@ -75,11 +77,12 @@ impl Experiment {
         self.current
     }
 
-    /// Returns the first command that distinguishes a branch from all older ones. `None` if there is none yet, and for the first branch.
+    /// Returns the first command that distinguishes a branch from all older ones of its release. `None` if there is none yet, and for the first one.
     pub fn first_difference(&self, index: usize) -> Option<&Input> {
         let branch = self.branches.get(index)?;
         let inputs_in_common = |other: &Branch| branch.inputs().iter().zip(other.inputs()).take_while(|(a, b)| a == b).count();
-        let in_common = self.branches[..index].iter().map(inputs_in_common).max()?;
+        let older = self.branches[..index].iter().filter(|other| other.config().release == branch.config().release);
+        let in_common = older.map(inputs_in_common).max()?;
         branch.inputs()[in_common..].iter().find(|input| input.command.changes())
     }
 
@@ -175,6 +178,21 @@ impl Experiment {
             }
         }
         self.replay_in_new_branch(copy.config().clone(), copy.inputs().to_vec(), SimTime::START);
+    }
+
+    /// Starts a new branch with the same commands in another release. Without commands, only the cluster is replaced.
+    ///
+    /// Hashes differ between releases, so commands that name a ReplicaSet or a Pod get the name of its counterpart.
+    pub fn switch_release(&mut self, release: Release) {
+        let config = ClusterConfig { release, ..self.branch().config().clone() };
+        if self.branch().inputs().is_empty() {
+            let (number, forked_at) = (self.branch().number, self.branch().forked_at);
+            *self.branch_mut() = Branch::new(config, Vec::new());
+            (self.branch_mut().number, self.branch_mut().forked_at) = (number, forked_at);
+        } else if config != *self.branch().config() {
+            let inputs = with_names_of(&config, self.branch());
+            self.replay_in_new_branch(config, inputs, SimTime::START);
+        }
     }
 
     fn replay_in_new_branch(&mut self, config: ClusterConfig, inputs: Vec<Input>, forked_at: SimTime) {

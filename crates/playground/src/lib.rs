@@ -40,6 +40,7 @@ mod reach;
 pub mod reader;
 pub mod records;
 pub mod redact;
+pub mod release_change;
 pub mod scenario;
 pub mod shell;
 pub mod simulation;

@@ -13,6 +13,7 @@ use crate::deployment_view::{ViewContext, deployment_views, unowned_view};
 use crate::explain::{waits, why};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::event::Event;
+use rollscope_api::release::Release;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_kubectl::RefusedEvictions;
@@ -45,6 +46,7 @@ pub use room::{NodeRoom, Owner, RoomView, amount_text};
 pub struct Snapshot {
     /// Virtual time: `1:53`.
     pub clock: String,
+    pub release: Release,
     /// Sorted by namespace and name.
     pub deployments: Vec<DeploymentView>,
     /// ReplicaSets and Pods that belong to no Deployment, drawn like one.
@@ -106,6 +108,7 @@ fn snapshot_with(cluster: &Cluster, steps: &[Rc<Step>], refused: &[RefusedEvicti
     let deployments = deployment_views(context);
     Snapshot {
         clock: clock(cluster.now()),
+        release: cluster.release(),
         nodes: node::nodes(cluster, &deployments),
         room: room::room(cluster, language).map(Rc::new),
         loose: unowned_view(context),

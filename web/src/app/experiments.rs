@@ -320,6 +320,7 @@ impl App {
         self.manifest.applied = self.engine.branch().applied().map(|applied| applied.text().to_string());
         self.terminal = super::terminal::TerminalState::with_history(history);
         self.failures = Default::default();
+        self.last_switch = None;
         self.records = Default::default();
         (self.display.stage, self.display.details) = Default::default();
         self.experiments.last_saved = None;

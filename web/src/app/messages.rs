@@ -7,7 +7,9 @@ use crate::engine::process;
 use crate::words::{t, tf};
 use rollscope_playground::limits::LimitMet;
 use rollscope_playground::link::LinkError;
+use rollscope_playground::release_change::ReleaseChange;
 use rollscope_playground::view::{SimTime, clock, sentence_text};
+use std::rc::Rc;
 use yew::AttrValue;
 
 /// A message about the page itself that stays until the user closes or answers it.
@@ -41,6 +43,8 @@ pub(crate) enum Notice {
     TooLarge(LimitMet),
     /// The experiment ends at a limit.
     AtLimit(LimitMet),
+    /// The experiment was replayed in another release.
+    ReleaseChanged(Rc<ReleaseChange>),
     /// There is no lesson with this name.
     NoLesson(String),
     /// The address names a draft that this browser does not have.

@@ -113,6 +113,9 @@ fn item(row: usize, branch: &BranchView, choose: &Callback<Action>) -> Html {
                 <span class="check">{ if branch.is_current { icon("ok") } else { Html::default() } }</span>
                 <span>
                     <b>{ name }</b>
+                    if let Some(release) = branch.release {
+                        { t(", ") }{ "Kubernetes " }{ release.name() }
+                    }
                     { t(", ") }{ &branch.from }
                     if let Some(command) = &branch.first_command {
                         { t(": ") }{ command }

@@ -69,7 +69,7 @@ pub(crate) fn Help(HelpProps { settings, act }: &HelpProps) -> Html {
                 <section class="settings">
                     <h2>{ t("The page") }</h2>
                     { switches(settings, act) }
-                    <p class="note">{ t("Behaviour and messages follow Kubernetes 1.36. Everything runs in this tab; nothing is sent anywhere.") }</p>
+                    <p class="note">{ t("Behaviour and messages follow the release of Kubernetes that the stage names. Everything runs in this tab; nothing is sent anywhere.") }</p>
                 </section>
             </div>
             <div class="foot">

@@ -30,6 +30,7 @@ mod notice;
 mod object_rows;
 mod panel_names;
 mod records;
+mod release;
 mod ruler;
 mod segments;
 mod share;

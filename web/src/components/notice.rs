@@ -2,6 +2,7 @@
 
 use super::experiments::file_button;
 use super::icon::icon;
+use super::release;
 use crate::app::{Action, DisplayAction, ExperimentsAction, ManifestAction, Notice};
 use crate::browser::storage::Refusal;
 use crate::words::{language, t, tf};
@@ -100,6 +101,7 @@ fn message(notice: &Notice, act: &Callback<Action>) -> Html {
         Notice::AtLimit(met) => {
             limit(&tf("The simulation stops at {}.", &[&clock(met.at)]), met, t("Everything up to that point is exact."), close)
         }
+        Notice::ReleaseChanged(change) => release::notice(change, close),
         Notice::NoLesson(name) => no_lesson(name, close),
         Notice::BadLesson { name, mistakes } => bad_lesson(name, mistakes, close),
         Notice::StartedOver(id) => html! {

@@ -11,6 +11,7 @@ use super::next_line::{NextLine, Visit};
 use super::node_room::NodeRooms;
 use super::node_rows::{NodeRows, NodeRowsProps, namespace};
 use super::object_rows::ObjectRows;
+use super::release;
 use super::ruler::Ruler;
 use super::stage_head::{StageHead, welcome};
 use super::staggered::Staggered;
@@ -97,6 +98,8 @@ fn empty(props: &StageProps) -> Html {
             } else {
                 <button type="button" class="btn primary" onclick={open}>{ t("Open the manifest") }</button>
             }
+            { release::chooser(props.snapshot.release, &props.act) }
+            { release::caveat(props.snapshot.release) }
         </div>
     }
 }
@@ -106,7 +109,8 @@ fn draw_preview(preview: &Preview, props: &StageProps, room: Room) -> Html {
     let deployment = &preview.deployment;
     html! {
         <>
-            <div class="head"><h2><b>{ "Deployment " }{ &deployment.key }</b></h2></div>
+            <div class="head"><h2><b>{ "Deployment " }{ &deployment.key }</b></h2>{ release::chooser(props.snapshot.release, &props.act) }</div>
+            { release::caveat(props.snapshot.release) }
             <div class="next-line"><p>{ tf("As Apply would leave it, after {}.", &[&duration(preview.after, language())]) }</p></div>
             <div class="ahead">
                 <Ruler deployment={deployment.clone()} scale={Scale::of(deployment)} track={room.track} />
@@ -125,7 +129,9 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
             if props.visit.is_first {
                 { welcome() }
             } else {
-                <StageHead snapshot={props.snapshot.clone()} deployment={deployment.clone()} choices={props.choices.clone()} act={props.act.clone()} />
+                <StageHead snapshot={props.snapshot.clone()} deployment={deployment.clone()} choices={props.choices.clone()}
+                    is_lesson={props.visit.is_lesson} act={props.act.clone()} />
+                { release::caveat(props.snapshot.release) }
             }
             <NextLine deployment={deployment.clone()} fixes={props.fixes.clone()} progress={props.progress} next_step={props.next_step} visit={props.visit}
                 is_playing={props.is_playing} act={props.act.clone()} />

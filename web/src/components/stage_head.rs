@@ -1,6 +1,7 @@
 //! The heading of the stage: what the page is for, or the Deployment with values that lead to the manifest.
 
 use super::node_rows::namespace;
+use super::release;
 use super::segments::segments;
 use crate::app::{Action, DisplayAction, ManifestAction, StageChoices};
 use crate::browser::dom::selected_value;
@@ -17,6 +18,8 @@ pub(crate) struct StageHeadProps {
     pub snapshot: Rc<Snapshot>,
     pub deployment: DeploymentView,
     pub choices: StageChoices,
+    /// The texts of a lesson are written for its release.
+    pub is_lesson: bool,
     pub act: Callback<Action>,
 }
 
@@ -29,6 +32,9 @@ pub(crate) fn StageHead(props: &StageHeadProps) -> Html {
             { title(props) }
             if !deployment.key.is_empty() {
                 { values(deployment, &props.act) }
+            }
+            if !props.is_lesson {
+                { release::chooser(props.snapshot.release, &props.act) }
             }
             <span class="spacer"></span>
             { segments("grouping", t("Group Pods by"), Grouping::ALL.map(|grouping| (grouping, t(grouping.label()))), props.choices.grouping, &group) }
@@ -57,7 +63,6 @@ fn values(deployment: &DeploymentView, act: &Callback<Action>) -> Html {
             if !short.is_empty() {
                 { value(short, image, ManifestAction::SelectImage) }
             }
-            <span class="release">{ "Kubernetes 1.36" }</span>
         </span>
     }
 }

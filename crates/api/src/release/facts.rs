@@ -64,6 +64,7 @@ macro_rules! facts {
 
 facts! {
     "Controllers" {
+        ControllersAreStandIns, only(V1_15), "The controllers are those of 1.31, the oldest that Rollscope has.";
         ScalingEventsSayFromTo, since(V1_32), "Events of scaling say \"from 2 to 3\", not \"to 3 from 2\".";
         SizeAnnotationsAreChecked, since(V1_32), "Scaling during a rollout ignores size annotations of ReplicaSets that are out of range.";
         SidecarRestartsRankPods, since(V1_32), "Of two otherwise equal Pods, the one whose sidecars restarted more is deleted first.";
@@ -80,6 +81,7 @@ facts! {
         PodGeneration, since(V1_33), "Pods have a metadata.generation.";
         PodObservedGeneration, since(V1_34), "The status and the conditions of a Pod have an observedGeneration.";
         NodeTaintsComeTogether, since(V1_34), "A failed node gets its NoExecute taint when it is marked, not 5 seconds later.";
+        SchedulerRetriesLessOften, since(V1_37), "A Pod that fits nowhere is tried again less often. This is not simulated: the retries are those of 1.36.";
         SchedulerIsSilentAboutClaims, since(V1_37), "FailedScheduling does not say \"no new claims to deallocate\".";
     }
 

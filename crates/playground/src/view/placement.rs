@@ -2,6 +2,7 @@
 
 use crate::format::clock;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::scheduler::{Filter, Placement, Refusal, Scores, Verdict};
 use rollscope_words::{Language, key};
@@ -26,6 +27,8 @@ pub struct PlacementView {
     pub tie: Option<String>,
     /// Set if the Pod could use its volume only because another Pod had it on the same node.
     pub shared_volume: Option<String>,
+    /// Set if the release tries the Pod again at other times than Rollscope does.
+    pub other_retries: Option<String>,
     /// The most frequent reason first.
     pub refused: Vec<RefusedNodes>,
     /// The Pod's node alone, then the others that were fit, best first. Empty if there was no choice.
@@ -69,6 +72,9 @@ pub(super) fn placement(cluster: &Cluster, pod: &Pod, language: Language) -> Opt
         view.scored = scored(placement, pod, language);
         (view.outcome, view.tie) = self::outcome(placement, &view.scored, pod, language);
     }
+    view.other_retries = (!view.has_node && cluster.release().has(Fact::SchedulerRetriesLessOften)).then(|| {
+        language.say("Kubernetes {} tries such a Pod again less often. The retries here are those of 1.36.", &[&cluster.release()])
+    });
     let had_choice = match found {
         Some(_) => !view.scored.is_empty(),
         None => !cluster.scheduler().has_capacity() && cluster.store().nodes().count() > 1,

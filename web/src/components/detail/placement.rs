@@ -14,6 +14,7 @@ pub(super) fn placement(view: &PlacementView) -> Html {
             <p>{ &view.outcome }</p>
             { for view.tie.iter().map(|text| html! { <p>{ text }</p> }) }
             { for view.shared_volume.iter().map(|text| html! { <p class="shared-volume">{ text }</p> }) }
+            { for view.other_retries.iter().map(|text| html! { <p class="note">{ text }</p> }) }
             if !view.refused.is_empty() {
                 <h4>{ t("Ruled out") }</h4>
                 <ul class="ruled-out">{ for view.refused.iter().map(refused) }</ul>

@@ -4,6 +4,7 @@ use super::apply::start_up_label;
 use super::failures::injection_label;
 use crate::engine::memo::Memo;
 use crate::words::{language, t, tf};
+use rollscope_api::release::Release;
 use rollscope_playground::branch::Branch;
 use rollscope_playground::chart::{Chart, ShownTime, chart, time_axis};
 use rollscope_playground::command::{Command, Input};
@@ -73,6 +74,8 @@ pub(crate) struct BranchView {
     pub number: usize,
     /// Where it begins: `from 1:30`.
     pub from: String,
+    /// `None` if all branches have the same one.
+    pub release: Option<Release>,
     /// The first command that other branches do not have.
     pub first_command: Option<String>,
     pub is_current: bool,
@@ -186,7 +189,9 @@ fn ticks(branch: &Branch, axis: &TimeAxis) -> Vec<Tick> {
 }
 
 pub(super) fn branches(experiment: &Experiment) -> Vec<BranchView> {
+    let has_several_releases = experiment.branches().iter().any(|other| other.config().release != experiment.branch().config().release);
     let view = |(index, branch): (usize, &Branch)| BranchView {
+        release: has_several_releases.then_some(branch.config().release),
         number: branch.number(),
         from: branch.forked_at().map_or_else(|| t("from the start").to_string(), |at| tf("from {}", &[&clock(at)])),
         first_command: experiment.first_difference(index).map(|input| label(branch, input, "").0),

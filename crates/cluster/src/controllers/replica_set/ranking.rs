@@ -142,6 +142,24 @@ fn log2(duration: i64) -> i32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rollscope_api::pod::{ContainerState, ContainerStatus};
+    use rollscope_api::time::ZERO;
+    use rollscope_api::yaml::parse_first;
+
+    #[test]
+    fn restarts_of_sidecars_count_since_1_32() {
+        let text = "spec: {containers: [{name: web}], initContainers: [{name: proxy, restartPolicy: Always}, {name: setup}]}";
+        let pod = |uid: u64, restarted: &str| {
+            let mut pod = Pod::from_value(&parse_first(text).expect("the text is YAML").value);
+            let (name, image, state) = (restarted.into(), "".into(), ContainerState::Running { started_at: ZERO });
+            let status = ContainerStatus { name, image, state, last_termination: None, ready: true, started: true, restart_count: 2 };
+            pod.metadata.uid = Uid(uid);
+            pod.status.init_container_statuses.push(status);
+            pod
+        };
+        let rule = |release| less(&Candidate::new(&pod(3, "proxy"), release), &Candidate::new(&pod(2, "setup"), release), SimTime(1_000));
+        assert_eq!([Release::V1_31, Release::V1_32].map(rule), [None, Some(RankingRule::SidecarRestarts(2, 0))]);
+    }
 
     #[test]
     fn logarithms_round_like_go() {
