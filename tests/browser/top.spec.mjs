@@ -160,6 +160,15 @@ test("the help has keys and settings, and the settings survive a reload", async 
   assert.deepEqual(await root(), { theme: "dark", size: "projector" });
 });
 
+test("the help links to the account of what is recorded, modelled and left out", async (t) => {
+  const page = await openPage(t, site);
+  await page.keyboard.press("?");
+  const opened = page.context().waitForEvent("page");
+  await page.getByRole("link", { name: "How exact is Rollscope?" }).click();
+  const account = await opened;
+  await account.getByRole("row", { name: /^Deployment controller recorded/ }).waitFor();
+});
+
 test("on a phone, the help begins with language and theme", async (t) => {
   const page = await openPage(t, site, PHONE);
   await page.getByRole("button", { name: "Keys and help (?)" }).click();

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::bundle::{self, Modules};
 use crate::command;
+use crate::fidelity;
 use crate::files;
 use crate::licenses;
 use crate::node;
@@ -34,6 +35,7 @@ pub(crate) fn build(project: &Project, profile: Profile, dist: &Path) -> Result<
     // Files such as the icon keep their names.
     files::copy_all(&project.web().join("public"), &staging)?;
     files::copy_all(&project.root().join("lessons"), &staging.join("lessons"))?;
+    fidelity::write(project, &staging)?;
     if profile != Profile::Dev {
         offline::write_service_worker(project, &staging)?;
         // The page does not need them offline.

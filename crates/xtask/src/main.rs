@@ -16,6 +16,7 @@ mod debian;
 mod dist;
 mod doctor;
 mod experiments;
+mod fidelity;
 mod files;
 mod firefox;
 mod hosts;

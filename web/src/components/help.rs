@@ -70,6 +70,7 @@ pub(crate) fn Help(HelpProps { settings, act }: &HelpProps) -> Html {
                     <h2>{ t("The page") }</h2>
                     { switches(settings, act) }
                     <p class="note">{ t("Behaviour and messages follow the release of Kubernetes that the stage names. Everything runs in this tab; nothing is sent anywhere.") }</p>
+                    <p class="note"><a href="fidelity.html" target="_blank" hreflang="en">{ t("How exact is Rollscope?") }</a></p>
                 </section>
             </div>
             <div class="foot">
