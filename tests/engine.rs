@@ -32,6 +32,7 @@ mod random;
 mod reader;
 mod real_clusters;
 mod redaction;
+mod release_texts;
 mod releases;
 mod scenarios;
 mod shell;

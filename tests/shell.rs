@@ -137,12 +137,14 @@ fn a_line_that_cannot_work_names_what_does() {
     for (line, hint) in [
         ("kubectl exec -it web -- sh", "kubectl logs POD"),
         ("kubectl apply -k overlays/prod", "paste its output into the editor"),
-        ("kubectl apply -f https://example.com/web.yaml", "download the file yourself"),
+        ("kubectl apply -f https://example.com/latest", "download the file yourself"),
     ] {
         terminal.run(line);
         assert!(terminal.hint().contains(hint) && terminal.job().exit == Some(1), "{line}: {}", terminal.hint());
     }
-    assert_eq!(terminal.wait(0), "error: unable to read URL \"https://example.com/web.yaml\": Rollscope fetches nothing");
+    assert_eq!(terminal.wait(0), "error: unable to read URL \"https://example.com/latest\": Rollscope fetches nothing");
+    assert_eq!(terminal.run("kubectl apply -f https://example.com/web.yaml"), "deployment.apps/web created");
+    assert_eq!(terminal.hint(), "`https://example.com/web.yaml` stands for the text in the editor");
 }
 
 /// The expected results are those of bash with GNU grep and coreutils.

@@ -6,6 +6,7 @@
 //! types that the schema does not have.
 
 use crate::go_text::quote;
+use crate::release::Release;
 use crate::schema::{self, Scalar, Struct, Type};
 use crate::value::{Data, Position, Value};
 use std::collections::BTreeSet;
@@ -17,14 +18,19 @@ pub struct ClientError {
     pub position: Position,
 }
 
-/// Models `ValidateBytes`.
+/// Validates a document as kubectl 1.36 does.
 pub fn validate(object: &Value) -> Vec<ClientError> {
+    validate_in(Release::default(), object)
+}
+
+/// Models `ValidateBytes`.
+pub fn validate_in(release: Release, object: &Value) -> Vec<ClientError> {
     let errors = object_kind_errors(object);
     if !errors.is_empty() || crate::decode::type_meta(object) != ("List", "v1") {
         return errors;
     }
     let Some(Data::List(items)) = object.get("items").map(|items| &items.data) else { return vec![invalid_object(object)] };
-    items.iter().flat_map(validate_item).collect()
+    items.iter().flat_map(|item| validate_item(release, item)).collect()
 }
 
 /// Formats errors as kubectl prints them: several in brackets, duplicates once. Models `utilerrors.NewAggregate`.
@@ -61,13 +67,13 @@ fn object_kind_errors(object: &Value) -> Vec<ClientError> {
     errors
 }
 
-fn validate_item(item: &Value) -> Vec<ClientError> {
+fn validate_item(release: Release, item: &Value) -> Vec<ClientError> {
     let errors = object_kind_errors(item);
     if !errors.is_empty() {
         return errors;
     }
     let (kind, api_version) = crate::decode::type_meta(item);
-    let mut visitor = Visitor { errors: Vec::new() };
+    let mut visitor = Visitor { release, errors: Vec::new() };
     if let Some(root) = schema::root(api_version, kind) {
         visitor.structure(root, item, kind);
     }
@@ -76,6 +82,7 @@ fn validate_item(item: &Value) -> Vec<ClientError> {
 
 /// Models `mapItem`, `arrayItem` and `primitiveItem`.
 struct Visitor {
+    release: Release,
     errors: Vec<ClientError>,
 }
 
@@ -106,7 +113,8 @@ impl Visitor {
         let Some(members) = value.as_map() else { return self.wrong_type(path, &model, "map", value) };
         for (key, member) in members.iter().filter(|(_, member)| !member.is_null()) {
             let path = format!("{path}.{key}");
-            match structure.member(key) {
+            match structure.member(key).filter(|known| self.release.knows(structure, known.field)) {
+                None if self.release.accepts_besides(structure, key) => {}
                 // Upstream reports the parent's path, not the field's.
                 None => self.error(&path[..path.len() - key.len() - 1], &format!("unknown field {} in {model}", quote(key)), member.key_at),
                 Some(known) => self.value(&known.field.kind, member, &path, &format!("{model}.{key}")),

@@ -8,6 +8,8 @@
 mod leaves;
 mod structs;
 
+use crate::beta::ROLLBACK_TO;
+use crate::release::Release;
 use crate::schema;
 use crate::value::{Position, Value};
 use std::num::IntErrorKind;
@@ -69,11 +71,16 @@ pub fn no_kind_is_registered(value: &Value) -> String {
     format!("no kind {kind} is registered for version {version} in scheme \"pkg/api/legacyscheme/scheme.go:30\"")
 }
 
-/// Decodes an object according to its kind and API version.
+/// Decodes an object in 1.36.
 pub fn decode(value: &Value) -> Result<Decoded, DecodeError> {
+    decode_in(Release::default(), value)
+}
+
+/// Decodes an object according to its kind and API version.
+pub fn decode_in(release: Release, value: &Value) -> Result<Decoded, DecodeError> {
     let (kind, api_version) = type_meta(value);
     let (decoded, strict_errors) = match schema::root(api_version, kind) {
-        Some(root) => structs::decode(root, value, &Place::Root)?,
+        Some(root) => structs::decode(release, root, value, &Place::Root)?,
         None => decode_metadata_only(value)?,
     };
     check_rollback_to(kind, &decoded)?;
@@ -83,8 +90,7 @@ pub fn decode(value: &Value) -> Result<Decoded, DecodeError> {
 /// Checks the annotation that replaced a Deployment's `rollbackTo`: its value must be a number. Part of
 /// `Convert_v1_Deployment_To_apps_Deployment`.
 fn check_rollback_to(kind: &str, decoded: &Value) -> Result<(), DecodeError> {
-    const ANNOTATION: &str = "deprecated.deployment.rollback.to";
-    let Some(annotation) = decoded.at_path(&["metadata", "annotations", ANNOTATION]).filter(|_| kind == "Deployment") else {
+    let Some(annotation) = decoded.at_path(&["metadata", "annotations", ROLLBACK_TO]).filter(|_| kind == "Deployment") else {
         return Ok(());
     };
     let text = annotation.as_str().unwrap_or_default();
@@ -94,7 +100,7 @@ fn check_rollback_to(kind: &str, decoded: &Value) -> Result<(), DecodeError> {
         Err(_) => "invalid syntax",
     };
     let quoted = crate::go_text::quote(text);
-    let message = format!("failed to parse annotation[{ANNOTATION}]={text} as int64: strconv.ParseInt: parsing {quoted}: {why}");
+    let message = format!("failed to parse annotation[{ROLLBACK_TO}]={text} as int64: strconv.ParseInt: parsing {quoted}: {why}");
     Err(DecodeError { message, position: annotation.at })
 }
 
@@ -105,14 +111,14 @@ pub fn check_metadata(object: &Value) -> Result<(), DecodeError> {
         let message = format!("Object 'Kind' is missing in '{}'", crate::go_text::marshal(object));
         return Err(DecodeError { message, position: object.get("kind").map_or(object.at, |kind| kind.at) });
     }
-    structs::decode(schema::metadata_only_object(), object, &Place::Root).map(drop)
+    structs::decode(Release::default(), schema::metadata_only_object(), object, &Place::Root).map(drop)
 }
 
 fn decode_metadata_only(value: &Value) -> Result<(Value, Vec<StrictError>), DecodeError> {
     let mut decoded = value.clone();
     let Some(given) = value.get("metadata") else { return Ok((decoded, Vec::new())) };
     let place = Place::Member { parent: &Place::Root, owner: "", embedded_in: None, name: "metadata" };
-    let (metadata, strict_errors) = structs::decode(schema::object_meta(), given, &place)?;
+    let (metadata, strict_errors) = structs::decode(Release::default(), schema::object_meta(), given, &place)?;
     *decoded.entry("metadata") = metadata;
     Ok((decoded, strict_errors))
 }

@@ -151,7 +151,9 @@ pub fn deployment(object: &mut Value) {
     if converts {
         pod_spec::convert_template(spec.entry("template"));
     }
-    rollback_to_annotation(object);
+    if crate::decode::type_meta(object).1 == "apps/v1beta1" {
+        rollback_to_annotation(object);
+    }
 }
 
 /// Models the conversion to the internal type and back. The fields are not pointers there, so unset ones become 0.
@@ -163,16 +165,21 @@ fn complete_rolling_update(spec: &mut Value) {
     }
 }
 
-/// Converts `rollbackTo` of apps/v1beta1 to an annotation.
-fn rollback_to_annotation(object: &mut Value) {
-    if crate::decode::type_meta(object).1 != "apps/v1beta1" {
-        return;
+/// Adds what the conversion to the stored version does to a defaulted Deployment of extensions/v1beta1. [`deployment`] leaves that out.
+pub fn convert_from_extensions(object: &mut Value) {
+    if crate::decode::type_meta(object) == ("Deployment", crate::beta::EXTENSIONS) {
+        pod_spec::convert_template(object.entry("spec").entry("template"));
+        rollback_to_annotation(object);
     }
+}
+
+/// Converts `rollbackTo` to an annotation.
+fn rollback_to_annotation(object: &mut Value) {
     let rollback_to = object.entry("spec").as_map_mut().and_then(|spec| spec.remove("rollbackTo")).filter(|value| !value.is_null());
     if let Some(rollback_to) = rollback_to {
         let revision = rollback_to.get("revision").and_then(Value::as_i64).unwrap_or(0);
         let annotations = object.entry("metadata").entry("annotations");
-        annotations.set("deprecated.deployment.rollback.to", Value::from(revision.to_string()));
+        annotations.set(crate::beta::ROLLBACK_TO, Value::from(revision.to_string()));
     }
 }
 

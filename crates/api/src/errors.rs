@@ -9,6 +9,7 @@ pub use api_error::{ApiError, Reason, aggregate, distinct_messages};
 
 use crate::go_text;
 use crate::hint::Hint;
+use crate::release::{Fact, Release};
 use crate::value::{Position, Value};
 
 /// Models `field.ErrorType`.
@@ -194,6 +195,15 @@ impl FieldError {
 
     pub fn at(self, position: Position) -> FieldError {
         FieldError { position, ..self }
+    }
+
+    /// Rewords the messages that many rules share, which are written as in 1.36.
+    pub fn in_words_of(mut self, release: Release) -> FieldError {
+        self.detail = match self.kind {
+            ErrorType::TooLong if !release.has(Fact::TooLongSaysMayNot) => self.detail.replace("may not be more than", "must have at most"),
+            _ => crate::names::in_words_of(release, self.detail),
+        };
+        self
     }
 
     /// Returns the message without the field's path. Models `ErrorBody`.

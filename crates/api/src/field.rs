@@ -7,10 +7,12 @@
 //! `a{}` is each entry of a map. An empty name is the field itself. Only the last field of a pattern may be missing:
 //! `exec.command` selects nothing in a probe without `exec`.
 
+mod go_syntax;
 mod rejected;
 
 use crate::errors::BadValue;
 use crate::quantity::Quantity;
+use crate::release::{Fact, Release};
 use crate::schema::{Struct, Type};
 use crate::value::{Data, Position, Value};
 use std::fmt;
@@ -29,6 +31,7 @@ struct Place<'a> {
     value: &'a Value,
     parent: Option<Field<'a>>,
     step: Step<'a>,
+    release: Release,
     /// The field whose path messages show instead.
     alias: Option<Field<'a>>,
     /// Makes the value that messages show instead.
@@ -45,12 +48,17 @@ enum Step<'a> {
 }
 
 impl<'a> Field<'a> {
-    pub(crate) fn root(object: &'a Value, structure: Option<&'static Struct>) -> Field<'a> {
-        Field(Rc::new(Place { value: object, parent: None, step: Step::Root(structure), alias: None, shown: None }))
+    pub(crate) fn root(release: Release, object: &'a Value, structure: Option<&'static Struct>) -> Field<'a> {
+        Field(Rc::new(Place { value: object, parent: None, step: Step::Root(structure), release, alias: None, shown: None }))
     }
 
     fn child(&self, step: Step<'a>, value: Option<&'a Value>) -> Field<'a> {
-        Field(Rc::new(Place { value: value.unwrap_or(&MISSING), parent: Some(self.clone()), step, alias: None, shown: None }))
+        let (value, release) = (value.unwrap_or(&MISSING), self.release());
+        Field(Rc::new(Place { value, parent: Some(self.clone()), step, release, alias: None, shown: None }))
+    }
+
+    pub(crate) fn release(&self) -> Release {
+        self.0.release
     }
 
     /// Follows member names that are joined by dots.
@@ -159,7 +167,21 @@ impl<'a> Field<'a> {
 
     /// Returns the value as an error shows it.
     pub(crate) fn rejected(&self) -> BadValue {
-        self.0.shown.map_or_else(|| rejected::value(self.kind(), self.value()), |shown| shown(self))
+        match (self.0.shown, self.kind().map(Type::pointed_at)) {
+            (Some(shown), _) => shown(self),
+            // Most rules pass only the number or the text of these.
+            (None, kind @ Some(Type::IntOrString | Type::Quantity)) => rejected::value(kind, self.value()),
+            (None, _) => self.rejected_whole(),
+        }
+    }
+
+    /// Returns the value as an error shows it if the rule passes it with its Go type, such as `IntOrString`.
+    pub(crate) fn rejected_whole(&self) -> BadValue {
+        let json = rejected::value(self.kind(), self.value());
+        match self.kind().filter(|_| !self.release().has(Fact::ValuesAsJson)) {
+            Some(kind) => BadValue { text: go_syntax::of(self.release(), kind, self.value()), ..json },
+            None => json,
+        }
     }
 
     pub(crate) fn reported_at(&self, alias: &Field<'a>) -> Field<'a> {
@@ -296,7 +318,8 @@ mod tests {
             (CONTAINERS, "spec.initContainers[0] spec.containers[0]"),
             ("containers[].ports[].name", "spec.containers[0].ports[0].name spec.containers[0].ports[1].name"),
         ] {
-            let paths: Vec<String> = Field::root(&pod, None).get("spec").select(pattern).iter().map(Field::to_string).collect();
+            let paths: Vec<String> =
+                Field::root(Release::default(), &pod, None).get("spec").select(pattern).iter().map(Field::to_string).collect();
             assert_eq!(paths.join(" "), expected, "{pattern}");
         }
     }
@@ -311,7 +334,11 @@ mod tests {
             ("a missing pointer", "spec.priority", "null"),
             ("a struct", "spec.containers[].ports[]", r#"{"Name":"","HostPort":0,"ContainerPort":0,"Protocol":"a\u003c","HostIP":""}"#),
         ] {
-            assert_eq!(Field::root(&pod, schema::root("v1", "Pod")).select(pattern)[0].rejected().text, expected, "{case}");
+            assert_eq!(
+                Field::root(Release::default(), &pod, schema::root("v1", "Pod")).select(pattern)[0].rejected().text,
+                expected,
+                "{case}"
+            );
         }
     }
 }

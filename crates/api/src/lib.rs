@@ -1,6 +1,7 @@
 //! Kubernetes API objects for Deployments: parses, decodes, defaults, validates and prints them as kube-apiserver 1.36
 //! does. Contains no cluster state, clock or user interface.
 
+pub mod beta;
 pub mod client_validation;
 pub mod decode;
 pub mod defaults;

@@ -7,6 +7,8 @@
 //! Each `is_...` function returns upstream's error messages, or an empty list if the name is valid. Lengths are in
 //! bytes, as in Go. The caller generates the random part of a name.
 
+use crate::release::{Fact, Release};
+
 /// The characters of generated names and hashes. There are no vowels, so that they form no words, and no characters
 /// that look alike.
 pub const ALPHANUMS: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
@@ -103,6 +105,19 @@ pub fn is_label_key(value: &str) -> Vec<String> {
 pub fn is_label_value(value: &str) -> Vec<String> {
     let is_valid = value.is_empty() || is_word(value, "-_.");
     problems(&[(value.len() > DNS1123_LABEL_MAX_LENGTH, "must be no more than 63 bytes"), (!is_valid, NOT_A_VALUE)])
+}
+
+/// Rewords a message about a label for a release.
+pub fn in_words_of(release: Release, message: String) -> String {
+    const CHANGES: [(&str, &str); 3] = [
+        ("no more than 63 bytes", "no more than 63 characters"),
+        ("no more than 253 bytes", "no more than 253 characters"),
+        ("a valid label key", "a qualified name"),
+    ];
+    if release.has(Fact::LabelRefusalsCountBytes) {
+        return message;
+    }
+    CHANGES.iter().fold(message, |message, (new, old)| message.replace(new, old))
 }
 
 /// Checks a key of a ConfigMap or Secret. Models `IsConfigMapKey`.

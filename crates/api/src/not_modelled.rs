@@ -43,7 +43,7 @@ const PREEMPTION: &str = "priorities and preemption";
 const PROGRAM: &str = "the program in the container";
 const SECURITY: &str = "security settings";
 
-static POD_SPEC: [Entry; 19] = [
+static POD_SPEC: [Entry; 20] = [
     weighty("activeDeadlineSeconds", "a Pod's deadline", ""),
     entry("automountServiceAccountToken", "tokens of service accounts", ""),
     entry("dnsConfig", DNS, ""),
@@ -58,6 +58,7 @@ static POD_SPEC: [Entry; 19] = [
     weighty("preemptionPolicy", PREEMPTION, ""),
     weighty("priority", PREEMPTION, ""),
     weighty("resourceClaims", "claims for devices", ""),
+    entry("resources", "defaults for the resources of a whole Pod", "the scheduler does count what is written"),
     weighty("runtimeClassName", "runtime classes", ""),
     weighty("schedulerName", "other schedulers", "the default one places the Pod"),
     weighty("schedulingGates", "scheduling gates", "the Pod is scheduled at once"),

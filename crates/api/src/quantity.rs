@@ -176,6 +176,20 @@ impl Quantity {
         format!("(resource.Quantity){}", self.dump_fields())
     }
 
+    /// Returns the text of Go's `%#v`.
+    pub(crate) fn go_syntax(&self) -> String {
+        let (value, scale, decimal) = match self.amount {
+            Amount::Int { value, scale } => (value, scale, "nil"),
+            Amount::Dec(_) => (0, 0, "0xADDRESS"),
+        };
+        format!(
+            "resource.Quantity{{i:resource.int64Amount{{value:{value}, scale:{scale}}}, \
+             d:resource.infDecAmount{{Dec:(*inf.Dec)({decimal})}}, s:\"{}\", Format:\"{}\"}}",
+            self.text,
+            self.format.name()
+        )
+    }
+
     /// Returns go-spew's text without the type, as it appears for a value in a map.
     pub fn dump_fields(&self) -> String {
         let (value, scale, decimal) = match &self.amount {

@@ -1,18 +1,17 @@
 //! Warnings that the API server returns with a successful response.
 //!
 //! Models `WarningsOnCreate` and `WarningsOnUpdate` of pkg/registry/apps and `warningsForPodSpecAndMeta`
-//! (pkg/api/pod/warnings.go) with the default feature gates of 1.36. Where upstream iterates over a map in random
+//! (pkg/api/pod/warnings.go) with the default feature gates. Where upstream iterates over a map in random
 //! order, warnings are sorted by key.
 
 mod ports;
 mod service;
 mod virtual_paths;
 
-pub use service::service;
-
 use crate::field::{CONTAINERS, Field};
 use crate::go_text::quote;
 use crate::names;
+use crate::release::{Fact, Release};
 use crate::validation::annotations::{APP_ARMOR_PREFIX, SECCOMP_CONTAINER_PREFIX, SECCOMP_POD, annotation, container_key, profile};
 use crate::validation::ip;
 use crate::value::Value;
@@ -83,34 +82,62 @@ const DEPRECATED_ANNOTATIONS: &[(&str, &str)] = &[
     ("security.alpha.kubernetes.io/unsafe-sysctls", "non-functional in v1.11+; use the \"sysctls\" field instead"),
 ];
 
-/// Returns the warnings for creating a Deployment or ReplicaSet. Models `WarningsOnCreate`.
+/// Returns the warnings for creating an object of a kind. Models the strategies' `WarningsOnCreate`.
+pub fn new_object_in(release: Release, kind: &str, object: &Value) -> Vec<String> {
+    let (usage, spec) = match kind {
+        "Deployment" | "ReplicaSet" => ("this is used in Pod names and hostnames", "spec.template.spec"),
+        "Pod" => ("this is used in the Pod's hostname", "spec"),
+        "Service" => return service::service(release, object),
+        _ => return Vec::new(),
+    };
+    let root = Field::root(release, object, None);
+    [name_warning(&root, usage), of_spec(&root.get(spec))].concat()
+}
+
+/// Returns the warnings for updating an object of a kind. A template is checked only if the generation has changed. Models the
+/// strategies' `WarningsOnUpdate`.
+pub fn update_in(release: Release, kind: &str, new: &Value, old: &Value) -> Vec<String> {
+    let generation = |object| Field::root(release, object, None).get("metadata.generation").int();
+    match kind {
+        "Deployment" | "ReplicaSet" if generation(new) != generation(old) => {
+            of_spec(&Field::root(release, new, None).get("spec.template.spec"))
+        }
+        "Service" => service::service(release, new),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the warnings for creating a Deployment or ReplicaSet in 1.36.
 pub fn deployment(object: &Value) -> Vec<String> {
-    [name_warning(object, "this is used in Pod names and hostnames"), of_spec(object, "spec.template.spec")].concat()
+    new_object_in(Release::default(), "Deployment", object)
 }
 
-/// Returns the warnings for updating a Deployment or ReplicaSet: those about its template, if the generation has
-/// changed. Models `WarningsOnUpdate`.
+/// Returns the warnings for updating a Deployment or ReplicaSet in 1.36.
 pub fn deployment_update(new: &Value, old: &Value) -> Vec<String> {
-    let generation = |object| Field::root(object, None).get("metadata.generation").int();
-    if generation(new) == generation(old) { Vec::new() } else { of_spec(new, "spec.template.spec") }
+    update_in(Release::default(), "Deployment", new, old)
 }
 
-/// Returns the warnings for creating a Pod. Models `podStrategy.WarningsOnCreate`.
+/// Returns the warnings for creating a Pod in 1.36.
 pub fn pod(object: &Value) -> Vec<String> {
-    [name_warning(object, "this is used in the Pod's hostname"), of_spec(object, "spec")].concat()
+    new_object_in(Release::default(), "Pod", object)
 }
 
-fn name_warning(object: &Value, usage: &str) -> Vec<String> {
+/// Returns the warnings for creating or updating a Service in 1.36.
+pub fn service(object: &Value) -> Vec<String> {
+    new_object_in(Release::default(), "Service", object)
+}
+
+fn name_warning(object: &Field, usage: &str) -> Vec<String> {
     // Go prints a slice with spaces between its elements.
-    match names::is_dns1123_label(Field::root(object, None).get("metadata.name").text()).join(" ").as_str() {
+    match names::is_dns1123_label(object.get("metadata.name").text()).join(" ").as_str() {
         "" => Vec::new(),
         errors => vec![format!("metadata.name: {usage}, which can result in surprising behavior; a DNS label is recommended: [{errors}]")],
     }
 }
 
-fn of_spec(object: &Value, path: &str) -> Vec<String> {
+fn of_spec(spec: &Field) -> Vec<String> {
     let mut warnings = Warnings(Vec::new());
-    warnings.check(&Field::root(object, None).get(path), SPEC);
+    warnings.check(spec, SPEC);
     warnings.0
 }
 
@@ -154,7 +181,9 @@ fn node_label(key: &Field, warnings: &mut Warnings) {
 }
 
 fn label_value(value: &Field, warnings: &mut Warnings) {
-    warnings.add_all(value, names::is_label_value(value.text()).iter().map(|problem| format!("{} is invalid, {problem}", value.text())));
+    let release = value.release();
+    let problems = names::is_label_value(value.text()).into_iter().filter(|_| release.has(Fact::MoreTemplateWarnings));
+    warnings.add_all(value, problems.map(|problem| format!("{} is invalid, {}", value.text(), names::in_words_of(release, problem))));
 }
 
 fn null_selector(term: &Field, warnings: &mut Warnings) {
@@ -162,7 +191,7 @@ fn null_selector(term: &Field, warnings: &mut Warnings) {
 }
 
 fn ip_address(address: &Field, warnings: &mut Warnings) {
-    warnings.add_all(address, ip::warning(address.text()));
+    warnings.add_all(address, ip::warning(address.text()).filter(|_| address.release().has(Fact::MoreTemplateWarnings)));
 }
 
 fn deprecated_annotations(spec: &Field, warnings: &mut Warnings) {
@@ -173,7 +202,8 @@ fn deprecated_volume(source: &Field, warnings: &mut Warnings) {
     let message = match source.key() {
         _ if !source.is_set() => return,
         "photonPersistentDisk" => "deprecated in v1.11, non-functional in v1.16+",
-        "gitRepo" => "deprecated in v1.11, and disabled by default in v1.33+",
+        "gitRepo" if source.release().has(Fact::MoreTemplateWarnings) => "deprecated in v1.11, and disabled by default in v1.33+",
+        "gitRepo" => "deprecated in v1.11",
         "scaleIO" => "deprecated in v1.16, non-functional in v1.22+",
         "flocker" | "storageos" | "quobyte" => "deprecated in v1.22, non-functional in v1.25+",
         "glusterfs" => "deprecated in v1.25, non-functional in v1.26+",

@@ -15,6 +15,7 @@ mod source;
 mod tree;
 
 use crate::limits::{MAX_DEPTH, MAX_OBJECTS};
+use crate::release::{Fact, Release};
 use crate::value::{Data, Position, Value};
 use libyaml_safer::Mark;
 use size::{OWN_LIMIT, Tally, most_values, too_long};
@@ -22,7 +23,7 @@ use source::Source;
 
 pub use crate::limits::{MAX_BYTES, MAX_VALUES};
 pub use json_text::json_error;
-pub(crate) use resolve::is_plain_string;
+pub use resolve::is_plain_string;
 
 fn too_deep() -> String {
     format!("exceeded max depth of {MAX_DEPTH}{OWN_LIMIT}")
@@ -118,10 +119,15 @@ fn float_data(number: f64) -> Data {
 ///
 /// The documents before an error are returned too: kubectl has already processed them when it reports the error.
 pub fn parse_documents(text: &str) -> Vec<Result<Document, SyntaxError>> {
+    parse_documents_in(Release::default(), text)
+}
+
+/// Like [`parse_documents`], as the kubectl of a release reads a text.
+pub fn parse_documents_in(release: Release, text: &str) -> Vec<Result<Document, SyntaxError>> {
     if text.len() > MAX_BYTES {
         return vec![Err(SyntaxError::new(too_long(), Position::NONE))];
     }
-    let mut documents = if text.trim_start().starts_with('{') { parse_json_or_yaml(text) } else { parse_yaml_documents(text, 0) };
+    let mut documents = if text.trim_start().starts_with('{') { parse_json_or_yaml(release, text) } else { parse_yaml_documents(text, 0) };
     let mut tally = Tally::default();
     let excess = documents.iter().flatten().enumerate().find_map(|(index, document)| Some((index, tally.add(&document.value).err()?)));
     if let Some((index, (message, position))) = excess {
@@ -144,7 +150,7 @@ pub fn parse_first(text: &str) -> Result<Document, SyntaxError> {
 ///
 /// Models `YAMLOrJSONDecoder.Decode`: after two JSON values it does not try YAML any more. If the rest is not valid
 /// YAML either, it reports the JSON error.
-fn parse_json_or_yaml(text: &str) -> Vec<Result<Document, SyntaxError>> {
+fn parse_json_or_yaml(release: Release, text: &str) -> Vec<Result<Document, SyntaxError>> {
     let mut documents = Vec::new();
     let mut reader = json_text::Reader::new(text);
     loop {
@@ -159,6 +165,10 @@ fn parse_json_or_yaml(text: &str) -> Vec<Result<Document, SyntaxError>> {
                 }
             }
             Err(error) => {
+                if !release.has(Fact::JsonFallsBackToYaml) {
+                    documents.push(Err(error.with_offset()));
+                    return documents;
+                }
                 if reader.count() > 1 {
                     documents.push(Err(error.without_offset()));
                     return documents;

@@ -1,14 +1,15 @@
 //! `rollscope default`: prints objects with the API server's defaults.
 
 use crate::input::{print, read};
-use rollscope_manifest::lint::{default_objects, without_defaults};
+use rollscope_api::release::Release;
+use rollscope_manifest::lint::{default_objects_in, without_defaults};
 use std::path::Path;
 use std::process::ExitCode;
 
 /// Prints the objects of a file as JSON, and warnings on standard error.
-pub(crate) fn default(file: &Path) -> Result<ExitCode, String> {
+pub(crate) fn default(file: &Path, release: Release) -> Result<ExitCode, String> {
     let source = read(file)?;
-    let objects = match default_objects(source.manifest()) {
+    let objects = match default_objects_in(release, source.manifest()) {
         Ok(objects) => objects,
         Err(message) => {
             source.refuse_manifest(&message);

@@ -4,7 +4,7 @@ use rollscope_api::hint::Hint;
 use rollscope_api::limits::MAX_BYTES;
 use rollscope_api::release::Release;
 use rollscope_cluster::time::SimTime;
-use rollscope_manifest::lint::{LintOptions, Severity, find_problems, find_slip};
+use rollscope_manifest::lint::{LintOptions, Severity, find_problems_in, find_slip};
 use rollscope_manifest::slips::repair;
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::lesson::{self, Listed};
@@ -148,7 +148,7 @@ fn roll_out(source: &Source, release: Release) -> Result<(Scenario, Experiment),
     misread.for_each(|(warning, slip)| anstream::eprintln!("{name}:{}: warning: {warning}\nhint: {}", slip.at.line, slip.hint));
     let experiment = Experiment::rolling_out_in(release, &manifest).map_err(|errors| {
         // The linter knows the lines and the causes better, but not the cluster.
-        let findings = find_problems(&source.text, &LintOptions::default()).findings;
+        let findings = find_problems_in(release, &source.text, &LintOptions::default()).findings;
         let found = findings.iter().filter(|finding| finding.severity == Severity::Error).map(|finding| {
             let hints: String = finding.hints().map(|hint| format!("\nhint: {hint}")).collect();
             format!("{name}:{}: {}{hints}", finding.at.line.max(1), finding.message)

@@ -1,8 +1,9 @@
 //! `rollscope lint`: reports what kubectl and the API server would say about manifests, with the lines concerned.
 
-use crate::input::{Source, print, print_coloured, read};
+use crate::input::{Source, parse_release, print, print_coloured, read};
 use anstyle::{AnsiColor, Style};
-use rollscope_manifest::lint::{Finding, LintOptions, LintReport, Severity, lint as lint_text};
+use rollscope_api::release::Release;
+use rollscope_manifest::lint::{Finding, LintOptions, LintReport, Severity, lint_in};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -32,6 +33,9 @@ pub(crate) struct Arguments {
     /// The only namespaces besides `default` and `kube-system`. By default every namespace exists.
     #[arg(long, value_delimiter = ',')]
     namespaces: Option<Vec<String>>,
+    /// The release of Kubernetes, such as 1.33.
+    #[arg(long, value_parser = parse_release, default_value_t)]
+    release: Release,
 }
 
 /// Prints the findings. Returns a failure if a cluster would refuse anything.
@@ -39,7 +43,7 @@ pub(crate) fn lint(arguments: &Arguments) -> Result<ExitCode, String> {
     let old = arguments.update_from.as_deref().map(read).transpose()?;
     let source = read(&arguments.file)?;
     let options = LintOptions { namespaces: arguments.namespaces.clone(), update_from: old.as_ref().map(Source::manifest) };
-    let report = lint_text(source.manifest(), &options);
+    let report = lint_in(arguments.release, source.manifest(), &options);
     let other = source.other_than_manifest().filter(|_| report.is_refused());
     other.iter().for_each(|other| anstream::eprintln!("{}: {other}", source.name));
     match arguments.output {

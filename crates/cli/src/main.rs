@@ -48,6 +48,9 @@ enum Command {
     Default {
         /// The manifests; `-` is standard input.
         file: PathBuf,
+        /// The release of Kubernetes, such as 1.33.
+        #[arg(long, value_parser = input::parse_release, default_value_t)]
+        release: Release,
     },
     /// Print the label pod-template-hash that the Deployment controller would set.
     Hash {
@@ -79,7 +82,7 @@ fn main() -> ExitCode {
         Command::Run { scenario, trace, release } => run::run(&scenario, trace, release),
         Command::Link(arguments) => link::link(&arguments),
         Command::Lint(arguments) => lint::lint(&arguments),
-        Command::Default { file } => default::default(&file),
+        Command::Default { file, release } => default::default(&file, release),
         Command::Hash { file, collision_count, dump, release } => hash::hash(&file, collision_count, dump, release),
         Command::Parity { paths } => parity::parity(&paths),
         Command::Test(arguments) => test::test(&arguments),

@@ -88,6 +88,9 @@ fn compare(file: &Path) -> Result<Report, String> {
     }
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let text = read(file)?.text;
+    if releases::has_texts(&text) {
+        return Ok(releases::texts(file, &text));
+    }
     if !name.ends_with(SCENARIO_SUFFIX) {
         return Ok(compare_vectors(&name, &text).unwrap_or_else(|| releases::hashes(file, &text)));
     }

@@ -6,6 +6,7 @@ use rollscope_api::event::Event;
 use rollscope_api::meta::{ObjectMeta, OwnerReference};
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::Value;
 use std::rc::Rc;
@@ -106,6 +107,11 @@ impl ResourceInfo {
     /// Returns whether the server accepts objects in this version. It stores and returns them in the preferred one.
     pub fn is_served_in(&self, api_version: &str) -> bool {
         api_version == self.api_version() || (self.resource, api_version) == (Resource::HorizontalPodAutoscalers, "autoscaling/v1")
+    }
+
+    /// Like [`ResourceInfo::is_served_in`], with the beta versions of a release that has them.
+    pub fn is_served_by(&self, release: Release, api_version: &str) -> bool {
+        self.is_served_in(api_version) || release.has(Fact::BetaApis) && rollscope_api::beta::version(api_version, self.kind).is_some()
     }
 
     /// Returns `deployments.apps`, or just `pods` for the core group. Models `schema.GroupResource.String`.

@@ -14,12 +14,14 @@ mod pods;
 mod releases;
 mod rules;
 mod scaling;
+mod texts;
 mod ties;
 mod traces;
 mod vectors;
 
 pub use pods::compare_pods;
 pub use releases::{compare_hashes, compare_with_trace_of_1_36};
+pub use texts::{answer_in, compare_texts};
 pub use traces::{compare_trace, compare_trace_in};
 pub use vectors::compare_vectors;
 

@@ -28,7 +28,7 @@ pub(crate) struct Assignments {
 
 impl Assignments {
     /// Fails with the first message that `flaw` returns for a word.
-    pub(crate) fn parse(words: &[String], flaw: fn(&str) -> Option<String>) -> Result<Assignments, CommandError> {
+    pub(crate) fn parse(words: &[String], flaw: impl Fn(&str) -> Option<String>) -> Result<Assignments, CommandError> {
         let set = words.iter().filter_map(|word| word.split_once('=')).map(|(key, value)| (key.into(), value.into())).collect();
         let remove = words.iter().filter(|word| !word.contains('=')).filter_map(|word| word.strip_suffix('-')).map(String::from).collect();
         words.iter().find_map(|word| flaw(word)).map_or(Ok(Assignments { set, remove }), |message| Err(CommandError::new(message)))

@@ -35,7 +35,8 @@ impl<'a> Context<'a> {
 
     /// Patches an object on the server, with strict field validation.
     pub(crate) fn patch(&mut self, info: &Info, kind: PatchType, patch: &Value, dry_run: bool) -> Result<Served, ApiError> {
-        self.cluster.api_patch(info.resource, &info.namespace, &info.name, None, kind, patch, PatchOptions::strict(dry_run))
+        let options = PatchOptions { beta_version: info.beta_version(), ..PatchOptions::strict(dry_run) };
+        self.cluster.api_patch(info.resource, &info.namespace, &info.name, None, kind, patch, options)
     }
 
     /// Prints a line on standard output.

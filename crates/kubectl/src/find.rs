@@ -8,9 +8,11 @@ use crate::error::CommandError;
 use crate::fields;
 use crate::flags::Call;
 use crate::manifests;
-use crate::resources::{ALL, mapping_for};
+use crate::resources::{ALL, mapping_in};
 use crate::selectors;
+use rollscope_api::beta;
 use rollscope_api::errors::ApiError;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 
@@ -30,6 +32,16 @@ pub(crate) struct Info {
 impl Info {
     pub(crate) fn is_from_manifest(&self) -> bool {
         !self.source.is_empty()
+    }
+
+    /// Returns the version of the requests for the object, if it is a beta version.
+    pub(crate) fn beta_version(&self) -> Option<&'static str> {
+        beta::version_of(&self.object)
+    }
+
+    /// Reads the object from the server, in the version of the manifest or the command line.
+    pub(crate) fn read(&self, context: &Context<'_>) -> Result<Value, CommandError> {
+        Ok(beta::shown_as(get(context, self.resource, &self.namespace, &self.name)?, self.beta_version()))
     }
 }
 
@@ -67,7 +79,8 @@ pub(crate) struct Found {
 impl Found {
     /// Prints the server's warning if a deprecated resource was read.
     pub(crate) fn warn_of_deprecation(&self, context: &mut Context<'_>) {
-        if self.types.iter().chain(self.infos.iter().map(|info| &info.resource)).any(|resource| *resource == Resource::Endpoints) {
+        let mut read = self.types.iter().chain(self.infos.iter().map(|info| &info.resource));
+        if context.cluster.release().has(Fact::EndpointsAreDeprecated) && read.any(|resource| *resource == Resource::Endpoints) {
             context.eprintln("Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
         }
     }
@@ -109,8 +122,8 @@ pub(crate) fn find(context: &Context<'_>, call: &Call, query: Query<'_>) -> Resu
         (Form::Empty, true) => "at least one resource must be specified to use a selector",
         (Form::Empty, false) => MISSING_RESOURCE,
         (Form::Types(types), true) if query.single_type && types.len() > 1 => SEVERAL_TYPES,
-        (Form::Types(types), true) => return Ok(list_all(context, call, query, resources(&types)?)),
-        (Form::Types(types), false) => resources(&types).map(|_| "resource(s) were provided, but no name was specified")?,
+        (Form::Types(types), true) => return Ok(list_all(context, call, query, resources(call.release, &types)?)),
+        (Form::Types(types), false) => resources(call.release, &types).map(|_| "resource(s) were provided, but no name was specified")?,
         (Form::Names(..), true) => "name cannot be provided when a selector is specified",
         (Form::Names("all", _), false) => "you must specify only one resource",
         (Form::Names(kind, names), false) => return get_all(context, call, query, names.iter().map(|name| (kind, &**name)).collect()),
@@ -146,8 +159,14 @@ pub(crate) fn distinct<T: Copy + Ord>(items: impl IntoIterator<Item = T>) -> Vec
     items.into_iter().filter(|item| seen.insert(*item)).collect()
 }
 
-fn resources(types: &[&str]) -> Result<Vec<Resource>, CommandError> {
-    types.iter().map(|name| mapping_for(name)).collect()
+fn resources(release: Release, types: &[&str]) -> Result<Vec<Resource>, CommandError> {
+    types.iter().map(|name| Ok(mapping_in(release, name)?.0)).collect()
+}
+
+/// Returns the beta version in which a command's arguments ask for a resource, if they do.
+pub(crate) fn beta_version(release: Release, args: &[String], resource: Resource) -> Option<&'static str> {
+    let types = args.iter().filter(|_| release.has(Fact::BetaApis)).flat_map(|arg| arg.split('/').next().unwrap_or(arg).split(','));
+    types.filter_map(|name| mapping_in(release, name).ok()).find(|(found, _)| *found == resource)?.1
 }
 
 fn list_all(context: &Context<'_>, call: &Call, query: Query<'_>, types: Vec<Resource>) -> Found {
@@ -155,7 +174,10 @@ fn list_all(context: &Context<'_>, call: &Call, query: Query<'_>, types: Vec<Res
     let mut found = Found { listed: true, types: types.clone(), ..Found::default() };
     for resource in types {
         match selectors::list(context, call, resource, (!query.all_namespaces).then(|| call.namespace())) {
-            Ok(objects) => found.infos.extend(objects.into_iter().map(|object| info_of(resource, object))),
+            Ok(objects) => {
+                let version = beta_version(call.release, query.args, resource);
+                found.infos.extend(objects.into_iter().map(|object| info_of(resource, beta::shown_as(object, version))));
+            }
             Err(error) => found.errors.push(error),
         }
     }
@@ -169,7 +191,7 @@ fn info_of(resource: Resource, object: Value) -> Info {
 
 fn get_all(context: &Context<'_>, call: &Call, query: Query<'_>, pairs: Vec<(&str, &str)>) -> Result<Found, CommandError> {
     let (types, names): (Vec<&str>, Vec<&str>) = pairs.into_iter().unzip();
-    let wanted = resources(&types)?;
+    let wanted = resources(call.release, &types)?;
     if query.single_type && wanted.iter().any(|resource| *resource != wanted[0]) {
         return Err(CommandError::new(SEVERAL_TYPES));
     }
@@ -182,6 +204,7 @@ fn get_all(context: &Context<'_>, call: &Call, query: Query<'_>, pairs: Vec<(&st
         let object = if query.names_only { Ok(Value::null()) } else { get(context, resource, namespace, name) };
         match object {
             Ok(object) => {
+                let object = beta::shown_as(object, beta_version(call.release, query.args, resource));
                 let (namespace, name) = (namespace.to_string(), name.to_string());
                 found.infos.push(Info { resource, namespace, name, object, source: String::new() });
             }

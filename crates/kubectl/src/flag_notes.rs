@@ -54,6 +54,7 @@ const NOTES: &[(&str, &str)] = &[
     ("load-balancer-ip", "the address to ask the load balancer for"),
     ("local", "without the server; not modelled"),
     ("max", "most Pods that the autoscaler may ask for"),
+    ("max-depth", "how many levels of fields --recursive shows"),
     ("max-log-requests", "how many logs -f may follow at once"),
     ("max-unavailable", "most Pods that may be missing: a number or a percentage"),
     ("memory", "target for memory: a percentage of requests, or a quantity"),

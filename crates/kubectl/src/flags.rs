@@ -7,6 +7,7 @@ use crate::duration::parse_duration;
 use crate::error::CommandError;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::Hint;
+use rollscope_api::release::Release;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -86,6 +87,10 @@ pub(crate) struct Call {
     pub(crate) args_before_dash: Option<usize>,
     /// The namespace of kubectl's context. Empty if it has none.
     pub(crate) context_namespace: String,
+    /// The release of kubectl, which is that of the cluster.
+    pub(crate) release: Release,
+    /// The flags that were written as letters.
+    pub(crate) letters: String,
     values: BTreeMap<&'static str, Vec<String>>,
     /// Flags and their values, in the order of the command line.
     ordered: Vec<(&'static str, String)>,
@@ -196,7 +201,7 @@ const NOT_MODELLED: &[&str] = &[
     "windows-line-endings",
 ];
 
-fn flag_error(path: &str, tables: &[&[Flag]], message: &str) -> CommandError {
+pub(crate) fn flag_error(path: &str, tables: &[&[Flag]], message: &str) -> CommandError {
     let unknown = message.strip_prefix("unknown flag: --").filter(|name| NOT_MODELLED.contains(name));
     let error = match unknown {
         Some(name) => CommandError::new(format!("the flag --{name} is not modelled here\nSee '{path} --help' for those that are.")),
@@ -224,6 +229,7 @@ impl Call {
                 [_, b'-', ..] => format!("unknown flag: {}", shown()),
                 _ => format!("unknown shorthand flag: {}", shown()),
             })?;
+            self.letters.extend(flag.letter.filter(|_| !word.starts_with("--")));
             let value = value.or(default_value(flag.flag_type)).or_else(|| rest.next().map(String::as_str));
             self.set(flag, value.ok_or_else(|| format!("flag needs an argument: {}", shown()))?)?;
         }

@@ -34,7 +34,7 @@ fn format(value: &Value, order: Order) -> String {
 
 /// The order of keys in a map, or in the maps of a list.
 #[derive(Clone, Copy)]
-enum Order {
+pub(crate) enum Order {
     Alphabetical,
     Struct(&'static Struct),
     /// The order of `OTHER_KEYS`, for kinds that are not in the schema.
@@ -46,12 +46,12 @@ const OTHER_KEYS: &str = "kind namespace name uid apiVersion resourceVersion met
     host firstTimestamp lastTimestamp count type eventTime action reportingComponent reportingInstance spec status";
 
 impl Order {
-    fn of_object(object: &Value) -> Order {
+    pub(crate) fn of_object(object: &Value) -> Order {
         let text = |name: &str| object.get(name).and_then(Value::as_str).unwrap_or_default();
         schema::root(text("apiVersion"), text("kind")).map_or(Order::Other, Order::Struct)
     }
 
-    fn sort(self, members: &Map) -> Vec<(&String, &Value)> {
+    pub(crate) fn sort(self, members: &Map) -> Vec<(&String, &Value)> {
         let ranks: Vec<&str> = match self {
             Order::Alphabetical => Vec::new(),
             Order::Other => OTHER_KEYS.split(' ').collect(),
@@ -62,7 +62,7 @@ impl Order {
         sorted
     }
 
-    fn of_member(self, name: &str) -> Order {
+    pub(crate) fn of_member(self, name: &str) -> Order {
         match self {
             Order::Struct(structure) => {
                 structure.member(name).and_then(|member| member.field.kind.element_struct()).map_or(Order::Alphabetical, Order::Struct)

@@ -2,8 +2,10 @@
 //!
 //! Taken from the discovery documents of Kubernetes 1.36. Leaves out: versions that are disabled by default, and custom resources.
 
+use rollscope_api::beta;
 use rollscope_api::decode::type_meta;
 use rollscope_api::hint::{Hint, did_you_mean};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::RESOURCES;
 
@@ -61,6 +63,26 @@ const ADMISSION: &[&str] = &[
     "ValidatingAdmissionPolicyBinding",
     "ValidatingWebhookConfiguration",
 ];
+
+/// Other kinds that tutorials have in versions which 1.15 still served.
+const SERVED_WITH_BETA_APIS: &[(&str, &[&str])] = &[
+    ("apiextensions.k8s.io/v1beta1", &["CustomResourceDefinition"]),
+    ("apps/v1beta1", &["StatefulSet"]),
+    ("apps/v1beta2", &["DaemonSet", "StatefulSet"]),
+    ("autoscaling/v2beta1", &["HorizontalPodAutoscaler"]),
+    ("autoscaling/v2beta2", &["HorizontalPodAutoscaler"]),
+    ("batch/v1beta1", &["CronJob"]),
+    ("extensions/v1beta1", &["DaemonSet", "Ingress", "NetworkPolicy", "PodSecurityPolicy"]),
+    ("networking.k8s.io/v1beta1", &["Ingress"]),
+    ("policy/v1beta1", &["PodDisruptionBudget", "PodSecurityPolicy"]),
+    ("rbac.authorization.k8s.io/v1beta1", &["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"]),
+    ("storage.k8s.io/v1beta1", &["StorageClass"]),
+];
+
+/// Returns whether a release serves a kind in a version that 1.36 no longer has, and that is not simulated.
+pub(crate) fn is_old_and_not_modelled(release: Release, api_version: &str, kind: &str) -> bool {
+    release.has(Fact::BetaApis) && SERVED_WITH_BETA_APIS.iter().any(|(version, kinds)| *version == api_version && kinds.contains(&kind))
+}
 
 /// The short names of resources that are not modelled.
 const SHORT_NAMES: [(&str, &str); 12] = [
@@ -144,8 +166,19 @@ pub fn canonical_kind(object: &Value) -> &'static str {
     served_kinds(api_version).find(|served| served.eq_ignore_ascii_case(kind)).unwrap_or_default()
 }
 
+/// Like [`canonical_kind`], with the beta versions of a release that has them.
+pub fn canonical_kind_in(release: Release, object: &Value) -> &str {
+    if release.has(Fact::BetaApis) && beta::version_of(object).is_some() { object.text("kind") } else { canonical_kind(object) }
+}
+
 /// Suggests another version or a similar kind for a kind that Kubernetes does not serve in this version.
 pub fn hint(api_version: &str, kind: &str) -> Option<Hint> {
+    if beta::version(api_version, kind).is_some() {
+        return Some(Hint::new(
+            "{} ended with Kubernetes 1.15: run it as it was in release 1.15, or convert it to apps/v1",
+            &[&api_version],
+        ));
+    }
     let versions: Vec<&str> = SERVED.iter().filter(|(_, kinds)| kinds.contains(&kind)).map(|(version, _)| *version).collect();
     if let Some(newest) = versions.last() {
         return Some(Hint::new("Kubernetes 1.36 has {} in `apiVersion: {}`", &[&kind, newest]));

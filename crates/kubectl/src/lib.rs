@@ -1,4 +1,4 @@
-//! kubectl v1.36 for a simulated cluster: its commands, output and error messages, byte for byte.
+//! kubectl for a simulated cluster, in the release of that cluster: its commands, output and error messages, byte for byte.
 //!
 //! `process.rs` runs a command; `commands/` has a file for each command, and a table of all of them in `mod.rs`. `find.rs` looks up
 //! the objects that a command names, `output.rs` prints them. Leaves out: files on a disk, other clusters and contexts, plugins, and all
@@ -37,6 +37,7 @@ mod update;
 mod event_times;
 mod json;
 mod jsonpath;
+mod kyaml;
 mod output;
 mod tables;
 mod tabwriter;

@@ -8,11 +8,12 @@ use crate::fields;
 use crate::files::is_url;
 use crate::find::{Found, Info};
 use crate::flags::Call;
-use crate::not_modelled::kind_left_out;
+use crate::not_modelled::kind_left_out_in;
 use rollscope_api::client_validation;
 use rollscope_api::decode;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::{Hint, did_you_mean};
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_api::yaml;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
@@ -32,24 +33,24 @@ pub(crate) fn find(context: &Context<'_>, call: &Call) -> Found {
     let mut stdin = context.stdin;
     for path in call.list("filename") {
         if path == "-" {
-            add_manifest(&mut found, stdin.take().unwrap_or_default(), namespace, "STDIN");
+            add_manifest(call.release, &mut found, stdin.take().unwrap_or_default(), namespace, "STDIN");
             continue;
         }
         for (name, text) in context.files.manifests(path) {
-            add_manifest(&mut found, text, namespace, name);
+            add_manifest(call.release, &mut found, text, namespace, name);
         }
     }
     found
 }
 
-fn add_manifest(found: &mut Found, text: &str, namespace: Namespace<'_>, source: &str) {
-    for document in yaml::parse_documents(text) {
+fn add_manifest(release: Release, found: &mut Found, text: &str, namespace: Namespace<'_>, source: &str) {
+    for document in yaml::parse_documents_in(release, text) {
         let valid = match document {
-            Ok(document) => validate(&document.value, source).map(|()| document.value),
+            Ok(document) => validate(release, &document.value, source).map(|()| document.value),
             Err(error) => Err(CommandError::new(format!("error parsing {source}: {}", error.message))),
         };
         match valid {
-            Ok(value) => add_objects(found, value, namespace, source),
+            Ok(value) => add_objects(release, found, value, namespace, source),
             // kubectl does not read the documents after an invalid one.
             Err(error) => {
                 found.errors.push(error);
@@ -78,16 +79,16 @@ pub(crate) fn check_paths(context: &Context<'_>, call: &Call) -> Result<(), Comm
 }
 
 /// Adds the object of a document, or all objects of a List.
-fn add_objects(found: &mut Found, document: Value, namespace: Namespace<'_>, source: &str) {
+fn add_objects(release: Release, found: &mut Found, document: Value, namespace: Namespace<'_>, source: &str) {
     let is_list = fields::text(&document, &["kind"]).ends_with("List") && document.get("items").is_some();
     let objects = if is_list { fields::items(&document, &["items"]).to_vec() } else { vec![document] };
     let mut errors = Vec::new();
     for object in objects {
-        if let Some(note) = kind_left_out(&object) {
+        if let Some(note) = kind_left_out_in(release, &object) {
             found.left_out.extend(note.printed());
             continue;
         }
-        match if is_list { info_for_object(object, namespace) } else { info_for_data(object, namespace, source) } {
+        match if is_list { info_for_object(release, object, namespace) } else { info_for_data(release, object, namespace, source) } {
             Ok(info) => found.infos.push(Info { source: source.to_string(), ..info }),
             Err(error) => errors.push(error),
         }
@@ -102,8 +103,8 @@ fn add_objects(found: &mut Found, document: Value, namespace: Namespace<'_>, sou
 }
 
 /// Models `ValidateSchema`.
-fn validate(value: &Value, source: &str) -> Result<(), CommandError> {
-    let errors = client_validation::validate(value);
+fn validate(release: Release, value: &Value, source: &str) -> Result<(), CommandError> {
+    let errors = client_validation::validate_in(release, value);
     if errors.is_empty() {
         return Ok(());
     }
@@ -118,10 +119,10 @@ fn validate(value: &Value, source: &str) -> Result<(), CommandError> {
 /// Finds the resource of a manifest's object and sets its namespace. Models `mapper.infoForData` and `SetNamespace`.
 ///
 /// `source` is the manifest's name in errors.
-pub(crate) fn info_for_data(object: Value, namespace: Namespace<'_>, source: &str) -> Result<Info, CommandError> {
+pub(crate) fn info_for_data(release: Release, object: Value, namespace: Namespace<'_>, source: &str) -> Result<Info, CommandError> {
     let source = quote(source);
     decode::check_metadata(&object).map_err(|error| CommandError::new(format!("unable to decode {source}: {}", error.message)))?;
-    match rest_mapping(&object) {
+    match rest_mapping(release, &object) {
         Ok(info) => in_namespace(info, object, namespace),
         Err(no_matches) => {
             let (name, namespace) = (quote(fields::name(&object)), quote(fields::namespace(&object)));
@@ -136,17 +137,17 @@ pub(crate) fn info_for_data(object: Value, namespace: Namespace<'_>, source: &st
 
 /// Finds the resource of an item of a List and sets its namespace. Unlike `info_for_data`, it does not check the metadata. Models
 /// `mapper.infoForObject`.
-fn info_for_object(object: Value, namespace: Namespace<'_>) -> Result<Info, CommandError> {
-    match rest_mapping(&object) {
+fn info_for_object(release: Release, object: Value, namespace: Namespace<'_>) -> Result<Info, CommandError> {
+    match rest_mapping(release, &object) {
         Ok(info) => in_namespace(info, object, namespace),
         Err(no_matches) => Err(with_kind_hint(&object, CommandError::new(format!("unable to recognize {no_matches}")))),
     }
 }
 
 /// Returns the resource of an object's apiVersion and kind. Models `RESTMapping` and `NoKindMatchError`.
-fn rest_mapping(object: &Value) -> Result<&'static ResourceInfo, String> {
+fn rest_mapping(release: Release, object: &Value) -> Result<&'static ResourceInfo, String> {
     let (version, kind) = (fields::text(object, &["apiVersion"]), fields::text(object, &["kind"]));
-    let mapping = RESOURCES.iter().find(|info| info.is_served_in(version) && info.kind.eq_ignore_ascii_case(kind));
+    let mapping = RESOURCES.iter().find(|info| info.is_served_by(release, version) && info.kind.eq_ignore_ascii_case(kind));
     // The mapper also accepts the singular name of the resource as its kind: `deployment`.
     let mapping = mapping.filter(|info| info.kind == kind || info.singular == kind);
     mapping.ok_or_else(|| format!("no matches for kind {} in version {}", quote(kind), quote(version)))
@@ -182,6 +183,9 @@ pub(crate) fn namespace_mismatch(namespace: &str, enforced: &str) -> String {
 
 fn with_kind_hint(object: &Value, error: CommandError) -> CommandError {
     let kind = fields::text(object, &["kind"]);
+    if let Some(hint) = rollscope_api::beta::version_of(object).and_then(|version| crate::kinds::hint(version, kind)) {
+        return error.hint(hint);
+    }
     if let Some(known) = Resource::of_kind(kind) {
         return error.hint(Hint::new("write `apiVersion: {}`", &[&known.info().api_version()]));
     }

@@ -6,6 +6,7 @@ use crate::kinds::{self, Lookup};
 use rollscope_api::decode::type_meta;
 use rollscope_api::hint::Hint;
 use rollscope_api::not_modelled;
+use rollscope_api::release::Release;
 use rollscope_api::value::{Position, Value};
 use rollscope_words::{Language, key};
 
@@ -59,8 +60,14 @@ pub(crate) fn reason(kind: &str) -> &'static str {
 
 /// Returns a note if the object is skipped: Kubernetes serves its kind but Rollscope does not model it, or it is a custom resource.
 pub fn kind_left_out(object: &Value) -> Option<NotModelled> {
+    kind_left_out_in(Release::default(), object)
+}
+
+/// Like [`kind_left_out`], with the old versions that a release still serves.
+pub fn kind_left_out_in(release: Release, object: &Value) -> Option<NotModelled> {
     let (kind, api_version) = type_meta(object);
     let (kind, reason) = match kinds::look_up(api_version, kind) {
+        _ if kinds::is_old_and_not_modelled(release, api_version, kind) => (kind, key("{} is not simulated in this API version.")),
         Lookup::NotModelled(kind) => (kind, reason(kind)),
         Lookup::Custom => (kind, key("{} is a custom resource, which is not simulated.")),
         Lookup::Modelled | Lookup::Unknown => return None,

@@ -1,16 +1,43 @@
 //! Resource names on the command line: `deploy`, `Deployment`, `deployments.apps`. Models `Builder.mappingFor` and its REST mappers.
 
-use crate::error::CommandError;
+use crate::error::{Cause, CommandError};
 use crate::fields::text;
 use crate::kinds::not_modelled_resource;
 use crate::not_modelled;
+use rollscope_api::beta;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::{Hint, did_you_mean};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
 
 /// The resources of the category `all`, in the server's order.
 pub(crate) const ALL: &str = "pods,services,deployments,replicasets,horizontalpodautoscalers";
+
+/// Returns the resource that a name stands for in a release, and the version of its requests if that is a beta version.
+///
+/// A name without a group stands for extensions/v1beta1 as long as the server has that.
+pub(crate) fn mapping_in(release: Release, name: &str) -> Result<(Resource, Option<&'static str>), CommandError> {
+    let (resource, group) = name.split_once('.').unwrap_or((name, ""));
+    let api_version = match group.split_once('.') {
+        Some((version, group)) => format!("{group}/{version}"),
+        None if "extensions".starts_with(group) => beta::EXTENSIONS.to_string(),
+        None => String::new(),
+    };
+    if release.has(Fact::BetaApis)
+        && let Ok(resource) = mapping_for(resource)
+        && let Some(version) = beta::version(&api_version, resource.info().kind)
+    {
+        return Ok((resource, Some(version)));
+    }
+    let names_group = !group.is_empty() && release.has(Fact::UnknownTypeNamesGroup);
+    mapping_for(name).map(|resource| (resource, None)).map_err(|error| match error.cause.message() {
+        message if names_group && message.starts_with(UNKNOWN) => {
+            CommandError { cause: Cause::Plain(format!("{message} in group {}", quote(group))), ..error }
+        }
+        _ => error,
+    })
+}
 
 /// Returns the resource with this name, such as `deploy`, `Deployment`, `deployments.apps` or `deployment.v1.apps`.
 pub(crate) fn mapping_for(name: &str) -> Result<Resource, CommandError> {

@@ -77,6 +77,12 @@ impl Filter {
         Ok(Filter { labels, terms })
     }
 
+    /// Fails for fields other than name and namespace, as the server of metrics does.
+    pub(crate) fn check_only_metadata(&self) -> Result<(), ApiError> {
+        let other = self.terms.iter().find(|term| !term.field.starts_with("metadata."));
+        other.map_or(Ok(()), |term| Err(ApiError::bad_request(only_metadata(&term.field))))
+    }
+
     pub(crate) fn matches(&self, resource: Resource, object: &Object) -> bool {
         self.labels.matches(&object.metadata().labels) && (self.terms.is_empty() || self.matches_fields(resource, &object.to_value()))
     }
@@ -125,8 +131,12 @@ fn unknown_field(resource: Resource, field: &str) -> String {
         Resource::Pods | Resource::Nodes | Resource::Events | Resource::Namespaces | Resource::Services => {
             format!("field label not supported: {field}")
         }
-        _ => format!("{} is not a known field selector: only \"metadata.name\", \"metadata.namespace\"", quote(field)),
+        _ => only_metadata(field),
     }
+}
+
+fn only_metadata(field: &str) -> String {
+    format!("{} is not a known field selector: only \"metadata.name\", \"metadata.namespace\"", quote(field))
 }
 
 /// Models `fields.ParseSelector`.

@@ -11,8 +11,8 @@ use rollscope_cluster::apiserver::request::PatchType;
 use rollscope_cluster::object::Resource;
 
 /// Returns the strategic merge patch from `before` to `after`. `None` if nothing has changed.
-pub(crate) fn difference(before: &Value, after: &Value, resource: Resource) -> Result<Option<Value>, CommandError> {
-    let patch = Versions::new(before, after).patch(schema_of(resource)).map_err(CommandError::new)?;
+pub(crate) fn difference(before: &Value, after: &Value) -> Result<Option<Value>, CommandError> {
+    let patch = Versions::new(before, after).patch(schema_of(before)).map_err(CommandError::new)?;
     Ok(patch.as_map().is_some_and(|members| !members.is_empty()).then_some(patch))
 }
 

@@ -16,12 +16,13 @@ use rollscope_api::decode::type_meta;
 use rollscope_api::defaults::image_name_error;
 use rollscope_api::hint::Hint;
 use rollscope_api::meta::ObjectMeta;
+use rollscope_api::release::Release;
 use rollscope_api::value::{Position, Value};
 use rollscope_api::yaml;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::kubelet::MainContainer;
 use rollscope_cluster::object::Resource;
-use rollscope_kubectl::kinds::canonical_kind;
+use rollscope_kubectl::kinds::canonical_kind_in;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -209,7 +210,8 @@ fn object(value: &Value) -> ManifestObject {
     let container_names = containers.iter().map(|container| container.name.as_str());
     let grace_period = pod_spec.and_then(|spec| spec.get("terminationGracePeriodSeconds")?.as_i64());
     let replicas = value.at_path(&["spec", "replicas"]).and_then(|replicas| Some((replicas.as_i64()?, replicas.at)));
-    let resource = Resource::of_kind(canonical_kind(value));
+    // A manifest belongs to no release, so the beta versions count too.
+    let resource = Resource::of_kind(canonical_kind_in(Release::V1_15, value));
     let has_pods = matches!(resource, Some(Resource::Deployments | Resource::ReplicaSets | Resource::Pods));
     ManifestObject {
         pod_spec: pod_spec.filter(|_| has_pods).cloned().map(Rc::new),

@@ -4,6 +4,7 @@ use super::leaves;
 use super::{DecodeError, StrictError};
 use crate::go_text::quote;
 use crate::json::json_type;
+use crate::release::{Fact, Release};
 use crate::schema::{Field, Scalar, Struct, Type};
 use crate::value::{Data, Map, Value};
 
@@ -60,14 +61,20 @@ impl Place<'_> {
 /// Returns the decoded struct and its unknown fields.
 ///
 /// An invalid quantity, time or `IntOrString` takes precedence over other errors, even if it comes later.
-pub(super) fn decode(structure: &'static Struct, value: &Value, place: &Place) -> Result<(Value, Vec<StrictError>), DecodeError> {
-    let mut findings = Findings::default();
+pub(super) fn decode(
+    release: Release,
+    structure: &'static Struct,
+    value: &Value,
+    place: &Place,
+) -> Result<(Value, Vec<StrictError>), DecodeError> {
+    let mut findings = Findings { release, ..Findings::default() };
     let decoded = convert(&Type::Struct(structure), value, place, &mut findings)?;
     findings.first_wrong_type.map_or(Ok((decoded, findings.unknown_fields)), Err)
 }
 
 #[derive(Default)]
 struct Findings {
+    release: Release,
     first_wrong_type: Option<DecodeError>,
     unknown_fields: Vec<StrictError>,
 }
@@ -111,11 +118,13 @@ fn convert(kind: &Type, value: &Value, place: &Place, findings: &mut Findings) -
 
 fn members(structure: &'static Struct, given: &Map, parent: &Place, findings: &mut Findings) -> Result<Map, DecodeError> {
     let mut members = Map::new();
+    let release = findings.release;
     for (name, value) in given {
-        if let Some(member) = structure.member(name) {
-            let place = Place::Member { parent, owner: structure.go, embedded_in: member.embedded_in, name };
+        if let Some(member) = structure.member(name).filter(|member| release.knows(structure, member.field)) {
+            let embedded_in = member.embedded_in.filter(|_| release.has(Fact::TypeErrorsNameEmbeddedStructs));
+            let place = Place::Member { parent, owner: structure.go, embedded_in, name };
             members.insert(name.clone(), convert(&member.field.kind, value, &place, findings)?);
-        } else if findings.unknown_fields.len() < MAX_STRICT_ERRORS {
+        } else if !release.accepts_besides(structure, name) && findings.unknown_fields.len() < MAX_STRICT_ERRORS {
             let path = Place::Entry(parent, name).path();
             if findings.unknown_fields.iter().all(|earlier| earlier.path != path) {
                 findings.unknown_fields.push(StrictError {

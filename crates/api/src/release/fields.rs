@@ -1,6 +1,7 @@
-//! The fields of a Pod template that not all releases have. The schema is that of 1.36.
+//! The fields of Pod templates and autoscalers that not all releases have. The schema is that of 1.36.
 
 use super::{Fact, Release};
+use crate::schema::{Field, Struct};
 
 /// A field in which a release differs from the schema.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,11 +23,12 @@ const fn added(fact: Fact, structure: &'static str, name: &'static str, go: &'st
 }
 
 /// A release has a field if it has the fact.
-static FIELDS: [(Fact, FieldChange); 24] = {
+static FIELDS: [(Fact, FieldChange); 25] = {
     use Fact::*;
     [
         in_schema(PodLevelResourcesField, "v1.PodSpec", "Resources"),
         in_schema(PodLevelResourcesField, "v1.PodSecurityContext", "SELinuxChangePolicy"),
+        in_schema(ToleranceField, "v2.HPAScalingRules", "Tolerance"),
         in_schema(StopSignalField, "v1.Lifecycle", "StopSignal"),
         in_schema(HostnameOverrideField, "v1.PodSpec", "HostnameOverride"),
         in_schema(HostnameOverrideField, "v1.Container", "RestartPolicyRules"),
@@ -56,5 +58,16 @@ impl Release {
     /// Returns the fields that this release adds to the schema or lacks. There are none for 1.36.
     pub fn field_changes(self) -> impl Iterator<Item = &'static FieldChange> {
         FIELDS.iter().filter(move |(fact, change)| self.has(*fact) == change.added.is_some()).map(|(_, change)| change)
+    }
+
+    /// Returns whether this release knows a field of the schema.
+    pub(crate) fn knows(self, structure: &Struct, field: &Field) -> bool {
+        !self.field_changes().any(|change| change.name == field.name && change.structure == structure.go)
+    }
+
+    /// Returns whether this release accepts a field that the schema lacks. The server drops all of them: their feature gates are off.
+    pub(crate) fn accepts_besides(self, structure: &Struct, json: &str) -> bool {
+        let is_named = |name: &str| json.strip_suffix(&name[1..]) == Some(&name[..1].to_lowercase());
+        self.field_changes().any(|change| change.added.is_some() && change.structure == structure.go && is_named(change.name))
     }
 }

@@ -1,15 +1,16 @@
 //! Rules for HorizontalPodAutoscalers. Models `pkg/apis/autoscaling/validation`. Leaves out the status.
 
-use super::formats::{DNS_LABEL, POSITIVE};
+use super::formats::{DNS_LABEL, NOT_NEGATIVE, POSITIVE};
 use super::resources::NAMED_RESOURCE;
-use super::rules::{Report, Rule, Rule::*, Rules};
+use super::rules::{Report, Rule, Rule::*, Rules, as_struct};
 use crate::field::Field;
 use crate::names;
+use crate::release::Fact;
 
 pub(super) const AUTOSCALER: Rule = At(
     "spec",
     &[
-        At("minReplicas", &[If(|least| least.int() < 1, AT_LEAST_ONE)]),
+        At("minReplicas", &[ByRelease(Fact::AutoscalerMayReachZero, &[NOT_NEGATIVE], &[If(|least| least.int() < 1, AT_LEAST_ONE)])]),
         At("maxReplicas", MAX_REPLICAS),
         At("scaleTargetRef", &[All(REFERENCE), At("apiVersion", &[First(&[API_VERSION, NAMES_A_GROUP])])]),
         At("metrics[]", &[At("type", METRIC_TYPE), Check(sources)]),
@@ -18,14 +19,16 @@ pub(super) const AUTOSCALER: Rule = At(
             &[If(cannot_wake_up, &[Forbidden("must specify at least one Object or External metric to support scaling to zero replicas")])],
         ),
         Set("behavior.scaleUp|scaleDown", SCALING_RULES),
+        At("maxReplicas", &[ByRelease(Fact::MaxReplicasIsCheckedLast, &[Required("", &[NOT_BELOW_ONE])], &[])]),
     ],
 );
 
 const AT_LEAST_ONE: Rules = &[Invalid("must be greater than or equal to 1")];
 
+const NOT_BELOW_ONE: Rule = If(|most| most.int() < 0, AT_LEAST_ONE);
+
 const MAX_REPLICAS: Rules = &[
-    Empty("", &[Missing("must be set and greater than 0")]),
-    If(|most| most.int() < 0, AT_LEAST_ONE),
+    ByRelease(Fact::MaxReplicasIsCheckedLast, &[], &[Empty("", &[Missing("must be set and greater than 0")]), NOT_BELOW_ONE]),
     If(|most| most.int() < most.sibling("minReplicas").int(), &[Invalid("must be greater than or equal to `minReplicas`")]),
 ];
 
@@ -106,7 +109,7 @@ const TARGET: Rule = At(
                 ("_", &[At("type", &[Invalid("must be either Utilization, Value, or AverageValue")])]),
             ],
         ),
-        Set("value|averageValue", &[If(|amount| sign(amount) <= 0, &[Invalid("must be positive")])]),
+        Set("value|averageValue", &[If(|amount| sign(amount) <= 0, &[Showing(as_struct, &[Invalid("must be positive")])])]),
         Set("averageUtilization", &[If(|percent| percent.int() < 1, &[Invalid("must be greater than 0")])]),
     ],
 );

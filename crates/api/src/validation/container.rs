@@ -7,10 +7,11 @@ use super::rules::{Report, Rule, Rule::*, Rules, Union};
 use super::{env, resources, security_context};
 use crate::field::{CONTAINERS, Field};
 use crate::names::consists_of;
+use crate::release::Fact;
 
 /// The rules for the three lists of a Pod spec.
 pub(super) const LISTS: Rules = &[
-    Required("containers", &[At("[]", &[All(ANY_CONTAINER), UNIQUE_NAME, All(HOOKS_AND_PROBES), All(RESTARTS)])]),
+    Required("containers", &[At("[]", &[All(ANY_CONTAINER), UNIQUE_NAME, All(HOOKS_AND_PROBES), RESTARTS_OF_CONTAINER])]),
     Filled("containers[].ports[].hostPort", &[Check(|port, report| free_host_port(port, "containers", report))]),
     At("initContainers[]", INIT_CONTAINER),
     At("ephemeralContainers[]", EPHEMERAL_CONTAINER),
@@ -39,7 +40,11 @@ pub(super) const TRIMMED_IMAGE: Rule =
 
 const INIT_CONTAINER: Rules = &[
     All(ANY_CONTAINER),
-    First(&[POLICY_FOR_RULES, All(RESTARTS)]),
+    ByRelease(
+        Fact::ContainerRestartPolicyIsAccepted,
+        &[First(&[POLICY_FOR_RULES, All(RESTARTS)])],
+        &[Set("restartPolicy", &[OneOf(&["Always"])])],
+    ),
     // Init containers without a name do not collide with each other.
     At("name", &[Repeated("spec", &[If(|name| !name.text().is_empty() || is_listed(name, "containers"), &[Duplicate])])]),
     Check(host_ports_of_init_container),
@@ -83,6 +88,12 @@ const PORT: Rules = &[
 const POLICY_FOR_RULES: Rule = If(
     |container| container.get("restartPolicyRules").len() > 0,
     &[Unset("restartPolicy", &[Missing("must specify restartPolicy when restart rules are used")])],
+);
+
+const RESTARTS_OF_CONTAINER: Rule = ByRelease(
+    Fact::ContainerRestartPolicyIsAccepted,
+    RESTARTS,
+    &[Set("restartPolicy", &[Forbidden("may not be set for non-init containers")])],
 );
 
 const RESTARTS: Rules = &[
@@ -250,8 +261,12 @@ fn has_path(path: &Field, list: &str, key: &str) -> bool {
 
 fn sleep(action: &Field, report: &mut Report) {
     let (seconds, grace) = (action.get("seconds"), action.up("spec").get("terminationGracePeriodSeconds"));
-    if grace.is_set() && !(0..=grace.int()).contains(&seconds.int()) {
-        let detail = format!("must be non-negative and less than terminationGracePeriodSeconds ({})", grace.int());
+    let (least, bound) = if action.release().has(Fact::ZeroSleep) { (0, "non-negative") } else { (1, "greater than 0") };
+    if grace.is_set() && !(least..=grace.int()).contains(&seconds.int()) {
+        let mut detail = format!("must be {bound} and less than terminationGracePeriodSeconds ({})", grace.int());
+        if action.release().has(Fact::ZeroSleepNamesItsGate) {
+            detail.push_str(". Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.");
+        }
         report.invalid(&seconds.reported_at(action), &detail);
     }
 }

@@ -1,10 +1,11 @@
 //! Rules for Deployments and ReplicaSets. Models `pkg/apis/apps/validation`. Leaves out the status, which only
-//! controllers write, and `rollbackTo`, which apps/v1 does not have.
+//! controllers write.
 
 use super::formats::NOT_NEGATIVE;
 use super::meta::{IMMUTABLE, LABEL_SELECTOR};
 use super::pod::TEMPLATE;
 use super::rules::{Report, Rule, Rule::*, Rules, as_json};
+use crate::beta;
 use crate::errors::FieldError;
 use crate::field::Field;
 use crate::int_or_string::atoi;
@@ -17,13 +18,15 @@ pub(super) const DEPLOYMENT: Rule = At(
         All(SELECTOR_AND_TEMPLATE),
         At("strategy", &[Match("type", STRATEGIES)]),
         At("minReadySeconds|revisionHistoryLimit", &[NOT_NEGATIVE]),
+        Check(rollback),
         Set("progressDeadlineSeconds", DEADLINE),
     ],
 );
 
 pub(super) const REPLICA_SET: Rule = At("spec", &[At("replicas|minReadySeconds", &[NOT_NEGATIVE]), All(SELECTOR_AND_TEMPLATE)]);
 
-pub(super) const SAME_SELECTOR: Rule = At("spec", &[At("selector", &[IMMUTABLE])]);
+pub(super) const SAME_SELECTOR: Rule =
+    If(|object| !beta::may_change_selector(object.value()), &[At("spec", &[At("selector", &[IMMUTABLE])])]);
 
 const DEADLINE: Rules = &[
     NOT_NEGATIVE,
@@ -80,6 +83,13 @@ fn selected_template(field: &Field, report: &mut Report) {
         report.invalid(&labels, "`selector` does not match template `labels`");
     }
     report.check(&field.sibling("template"), &[All(TEMPLATE), At("spec", LONG_RUNNING)]);
+}
+
+/// The server calls `rollbackTo.revision` by the names that it had in an early draft.
+fn rollback(spec: &Field, report: &mut Report) {
+    if let Some(revision) = beta::rollback_revision(spec.parent().value()).filter(|revision| *revision < 0) {
+        report.push(FieldError::invalid(spec.get("rollback.version"), revision, "must be greater than or equal to 0"));
+    }
 }
 
 fn unknown_strategy(strategy: &Field, report: &mut Report) {

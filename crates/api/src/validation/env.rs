@@ -5,7 +5,8 @@ use super::formats::*;
 use super::rules::{Report, Rule, Rule::*, Rules};
 use crate::errors::FieldError;
 use crate::field::Field;
-use crate::names::{config_key, is_label_key};
+use crate::names::{config_key, consists_of, is_label_key};
+use crate::release::Fact;
 
 pub(super) const VARIABLE: Rules = &[Required("name", &[VARIABLE_NAME]), Set("valueFrom", VALUE_FROM)];
 
@@ -15,14 +16,17 @@ const VALUE_FROM: Rules = &[
     Set("configMapKeyRef|secretKeyRef", &[At("name", &[SUBDOMAIN]), Required("key", &[Format(config_key)])]),
     Set("fileKeyRef", &[Required("key", &[VARIABLE_NAME]), Required("volumeName", &[DNS_LABEL]), Required("path", &[NO_BACKSTEPS])]),
     First(&[
-        If(
-            |from| from.count(VALUE_SOURCES) == 0,
-            &[InvalidAs("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`")],
-        ),
+        If(|from| from.count(VALUE_SOURCES) == 0, &[NO_SOURCE]),
         If(|from| !from.sibling("value").text().is_empty(), &[InvalidAs("", "may not be specified when `value` is not empty")]),
         If(|from| from.count(VALUE_SOURCES) > 1, SEVERAL_SOURCES),
     ]),
 ];
+
+const NO_SOURCE: Rule = ByRelease(
+    Fact::RestartRulesAreKept,
+    &[InvalidAs("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`")],
+    &[InvalidAs("", "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`")],
+);
 
 const VALUE_SOURCES: &str = "fieldRef|resourceFieldRef|configMapKeyRef|secretKeyRef|fileKeyRef";
 const SEVERAL_SOURCES: Rules = &[InvalidAs("", "may not have more than one field specified at a time")];
@@ -40,7 +44,21 @@ pub(super) const SOURCE: Rules = &[
     ),
 ];
 
-const VARIABLE_NAME: Rule = If(
+const VARIABLE_NAME: Rule = ByRelease(Fact::RelaxedVariableNames, &[PRINTABLE_NAME], STRICT_NAME);
+
+const STRICT_NAME: Rules = &[
+    If(
+        |name| !consists_of(name.text(), "-._") || name.text().starts_with(|c: char| c.is_ascii_digit()),
+        &[Invalid(
+            "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a \
+             digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')",
+        )],
+    ),
+    // As for the key of a ConfigMap, `.` and `..` are reserved.
+    Format(|name| config_key(name).into_iter().filter(|problem| problem.starts_with("must not")).collect()),
+];
+
+const PRINTABLE_NAME: Rule = If(
     |name| !name.text().bytes().all(|c| matches!(c, b' '..=b'~') && c != b'='),
     &[Invalid("a valid environment variable name must consist only of printable ASCII characters other than '='")],
 );

@@ -3,11 +3,12 @@
 //! Most rules apply to an entry of a resource list, whose key is the resource's name.
 
 use super::formats::DNS_LABEL;
-use super::rules::{Report, Rule, Rule::*, Rules};
+use super::rules::{Report, Rule, Rule::*, Rules, as_struct};
 use crate::errors::{BadValue, FieldError};
 use crate::field::Field;
 use crate::names;
 use crate::quantity::Quantity;
+use crate::release::Fact;
 
 const HUGE_PAGES: &str = "hugepages-";
 
@@ -91,7 +92,7 @@ const AMOUNT: Rules = &[
     If(|entry| entry.quantity().is_some_and(|amount| amount.sign() < 0), &[Invalid("must be greater than or equal to 0")]),
     If(
         |entry| (COUNTED_RESOURCES.contains(&entry.key()) || is_extended(entry)) && entry.quantity().is_some_and(|n| !is_whole(&n)),
-        &[Invalid("must be an integer")],
+        &[Showing(as_struct, &[Invalid("must be an integer")])],
     ),
 ];
 
@@ -112,8 +113,10 @@ pub(super) fn is_standard_in_quota(name: &str) -> bool {
         || name == "requests.storage"
 }
 
+/// Before values were shown as JSON, the name of a resource had no quotes.
 fn key(entry: &Field) -> BadValue {
-    BadValue::named(entry.key())
+    let name = BadValue::named(entry.key());
+    if entry.release().has(Fact::ValuesAsJson) { name } else { BadValue { text: entry.key().to_string(), ..name } }
 }
 
 fn is_of_pod(entry: &Field) -> bool {

@@ -5,6 +5,7 @@
 
 use crate::errors::{BadValue, FieldError};
 use crate::field::Field;
+use crate::release::{Fact, Release};
 use crate::schema::Struct;
 use crate::value::{Data, Value};
 use Rule::*;
@@ -35,6 +36,8 @@ pub(super) enum Rule {
     /// Stops after the first rule that finds an error.
     First(Rules),
     If(fn(&Field) -> bool, Rules),
+    /// Applies the first rules in releases with the fact, and the second ones in all others.
+    ByRelease(Fact, Rules, Rules),
     /// Applies the first case that lists the text of a member, as in `In|NotIn`. The case `_` matches any text.
     Match(&'static str, &'static [(&'static str, Rules)]),
     /// Applies if a field of the same name has had the same text within the given enclosing field.
@@ -88,13 +91,19 @@ pub(super) struct Report<'a> {
 }
 
 /// Applies rules to an object of the given type. If there are too many errors, the last one says how many are omitted.
-pub(super) fn validate(object: &Value, old: Option<&Value>, structure: Option<&'static Struct>, rules: &[Rule]) -> Vec<FieldError> {
+pub(super) fn validate(
+    release: Release,
+    object: &Value,
+    old: Option<&Value>,
+    structure: Option<&'static Struct>,
+    rules: &[Rule],
+) -> Vec<FieldError> {
     let mut report = Report { old, ..Report::default() };
-    report.check(&Field::root(object, structure), rules);
+    report.check(&Field::root(release, object, structure), rules);
     if report.count > MAX_ERRORS {
         report.errors.push(FieldError::forbidden("object", format!("{} more errors are left out", report.count - MAX_ERRORS)));
     }
-    report.errors
+    report.errors.into_iter().map(|error| error.in_words_of(release)).collect()
 }
 
 impl Report<'_> {
@@ -125,6 +134,7 @@ impl Report<'_> {
             All(rules) => self.check(field, rules),
             First(rules) => _ = rules.iter().all(|rule| self.passes(field, rule)),
             If(condition, rules) if condition(field) => self.check(field, rules),
+            ByRelease(fact, with, without) => self.check(field, if field.release().has(fact) { with } else { without }),
             Match(member, cases) => {
                 let text = field.get(member).text();
                 let case = cases.iter().find(|(texts, _)| *texts == "_" || texts.split('|').any(|listed| listed == text));
@@ -215,7 +225,12 @@ fn is_zero(value: &Value) -> bool {
     }
 }
 
-/// For `Showing`: a plain string that the server formats as JSON, because it passes a pointer.
+/// For `Showing`: a text that is formatted as JSON since 1.34, because the server passes a pointer or an `IntOrString`.
 pub(super) fn as_json(field: &Field) -> BadValue {
-    BadValue::json(field.value())
+    if field.release().has(Fact::ValuesAsJson) { BadValue::json(field.value()) } else { field.rejected_whole() }
+}
+
+/// For `Showing`: a quantity that the server passes as a struct.
+pub(super) fn as_struct(field: &Field) -> BadValue {
+    field.rejected_whole()
 }

@@ -8,6 +8,7 @@ use super::meta::LABEL_SELECTOR;
 use super::rules::{Report, Rule::*, Rules};
 use crate::field::Field;
 use crate::names;
+use crate::release::Fact;
 
 pub(super) const GATES: Rules = &[
     At("readinessGates[].conditionType", &[Showing(|kind| kind.text().into(), &[LABEL_KEY])]),
@@ -45,7 +46,10 @@ fn operator_and_value(operator: &Field, report: &mut Report) {
     let value = operator.sibling("value").reported_at(operator);
     match (operator.text(), names::is_label_value(value.text())) {
         ("Equal" | "", problems) if !problems.is_empty() => report.invalid(&value, &problems.join(";")),
-        ("Exists", _) if !value.text().is_empty() => report.invalid(&value, "value must be empty when `operator` is 'Exists'"),
+        ("Exists", _) if !value.text().is_empty() => {
+            let shown = if operator.release().has(Fact::TolerationRefusalShowsValue) { &value } else { operator.parent() };
+            report.invalid(&shown.reported_at(operator), "value must be empty when `operator` is 'Exists'");
+        }
         ("Equal" | "" | "Exists", _) => {}
         ("Lt" | "Gt", _) => report.check(operator, &[Unsupported(&["Equal", "Exists", "Lt", "Gt"])]),
         _ => report.check(operator, &[Unsupported(&["Equal", "Exists"])]),

@@ -7,6 +7,7 @@ use super::rules::{Report, Rule, Rule::*, Rules, as_json};
 use super::windows;
 use crate::field::Field;
 use crate::names::is_lower_case_word;
+use crate::release::Fact;
 
 pub(super) const OF_CONTAINER: Rules = &[
     Set("runAsUser|runAsGroup", USER_OR_GROUP),
@@ -23,7 +24,10 @@ pub(super) const OF_POD: Rules = &[
     // In the server's internal types, these two fields of the spec belong to the security context.
     If(
         |context| context.sibling("hostPID").is_true() && context.sibling("shareProcessNamespace").is_true(),
-        &[At("shareProcessNamespace", &[Showing(|_| true.into(), &[Invalid("ShareProcessNamespace and HostPID cannot both be enabled")])])],
+        &[At(
+            "shareProcessNamespace",
+            &[ByRelease(Fact::SharedProcessesPathIsExact, &[ReportedAt("spec.shareProcessNamespace", SHARES_TWICE)], SHARES_TWICE)],
+        )],
     ),
     Required("sysctls[].name", SYSCTL),
     Set("fsGroupChangePolicy", &[OneOf(&["Always", "OnRootMismatch"])]),
@@ -33,6 +37,8 @@ pub(super) const OF_POD: Rules = &[
     Set("supplementalGroupsPolicy", &[OneOf(&["Merge", "Strict"])]),
     Set("seLinuxChangePolicy", &[Check(se_linux_change_policy)]),
 ];
+
+const SHARES_TWICE: Rules = &[Showing(|_| true.into(), &[Invalid("ShareProcessNamespace and HostPID cannot both be enabled")])];
 
 const USER_OR_GROUP: Rules = &[Between(0, i32::MAX)];
 
@@ -104,10 +110,11 @@ const IPC_PARAMETERS: &[&str] = &[
     "fs.mqueue.",
 ];
 
-/// `MountOption` is only allowed if the stored object already has a policy.
+/// Before 1.37, `MountOption` is only allowed if the stored object already has a policy.
 fn se_linux_change_policy(policy: &Field, report: &mut Report) {
     let had_policy = report.old.is_some_and(|old| !policy.within(old).is_null());
-    report.check(policy, &[OneOf(if had_policy { &["MountOption", "Recursive"] } else { &["Recursive"] })]);
+    let may_mount = had_policy || policy.release().has(Fact::MountOptionIsAccepted);
+    report.check(policy, &[OneOf(if may_mount { &["MountOption", "Recursive"] } else { &["Recursive"] })]);
 }
 
 fn is_sysctl_name(name: &str) -> bool {

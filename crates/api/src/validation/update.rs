@@ -5,38 +5,52 @@ use super::autoscaler::AUTOSCALER;
 use super::budget::BUDGET;
 use super::deployment::{DEPLOYMENT, REPLICA_SET, SAME_SELECTOR};
 use super::meta::{UPDATED_IN_REGISTRY, UPDATED_OBJECT};
-use super::rules::validate;
+use super::rules::{Rules, validate};
 use super::semantic;
 use super::service::{SERVICE, SERVICE_CHANGES};
 use crate::errors::FieldError;
+use crate::release::Release;
 use crate::schema::{self, Type};
 use crate::value::Value;
 
-/// Validates an update of a Deployment. Models `ValidateDeploymentUpdate`.
+/// Validates an update of an object of a kind. Returns `None` for a kind without such rules. Models the strategies' `ValidateUpdate`.
 ///
 /// `new` must have been processed by `prepare`. Like the server, may report an error in the metadata up to three times.
+pub fn object_in(release: Release, kind: &str, new: &Value, old: &Value) -> Option<Vec<FieldError>> {
+    let rules: Rules = match kind {
+        "Deployment" => &[UPDATED_OBJECT, DEPLOYMENT, SAME_SELECTOR],
+        "ReplicaSet" => &[UPDATED_OBJECT, REPLICA_SET, SAME_SELECTOR],
+        "Service" => &[UPDATED_OBJECT, SERVICE_CHANGES, SERVICE],
+        "HorizontalPodAutoscaler" => &[UPDATED_OBJECT, AUTOSCALER],
+        "PodDisruptionBudget" => &[UPDATED_IN_REGISTRY, BUDGET],
+        _ => return None,
+    };
+    Some(validate(release, new, Some(old), super::stored_type(kind), rules))
+}
+
+/// Validates an update of a Deployment in 1.36.
 pub fn deployment(new: &Value, old: &Value) -> Vec<FieldError> {
-    validate(new, Some(old), schema::root("apps/v1", "Deployment"), &[UPDATED_OBJECT, DEPLOYMENT, SAME_SELECTOR])
+    object_in(Release::default(), "Deployment", new, old).unwrap_or_default()
 }
 
-/// Validates an update of a ReplicaSet. Models `ValidateReplicaSetUpdate`.
+/// Validates an update of a ReplicaSet in 1.36.
 pub fn replica_set(new: &Value, old: &Value) -> Vec<FieldError> {
-    validate(new, Some(old), schema::root("apps/v1", "ReplicaSet"), &[UPDATED_OBJECT, REPLICA_SET, SAME_SELECTOR])
+    object_in(Release::default(), "ReplicaSet", new, old).unwrap_or_default()
 }
 
-/// Validates an update of a Service. Models `ValidateServiceUpdate`.
+/// Validates an update of a Service in 1.36.
 pub fn service(new: &Value, old: &Value) -> Vec<FieldError> {
-    validate(new, Some(old), schema::root("v1", "Service"), &[UPDATED_OBJECT, SERVICE_CHANGES, SERVICE])
+    object_in(Release::default(), "Service", new, old).unwrap_or_default()
 }
 
-/// Validates an update of a HorizontalPodAutoscaler. Models `ValidateHorizontalPodAutoscalerUpdate`.
+/// Validates an update of a HorizontalPodAutoscaler in 1.36.
 pub fn autoscaler(new: &Value, old: &Value) -> Vec<FieldError> {
-    validate(new, Some(old), schema::root("autoscaling/v2", "HorizontalPodAutoscaler"), &[UPDATED_OBJECT, AUTOSCALER])
+    object_in(Release::default(), "HorizontalPodAutoscaler", new, old).unwrap_or_default()
 }
 
-/// Validates an update of a PodDisruptionBudget, all of whose fields may change.
+/// Validates an update of a PodDisruptionBudget in 1.36.
 pub fn budget(new: &Value, old: &Value) -> Vec<FieldError> {
-    validate(new, Some(old), schema::root("policy/v1", "PodDisruptionBudget"), &[UPDATED_IN_REGISTRY, BUDGET])
+    object_in(Release::default(), "PodDisruptionBudget", new, old).unwrap_or_default()
 }
 
 /// Copies the fields that clients cannot change from the old object: status, UID and times. Also sets the generation.

@@ -10,6 +10,7 @@ use crate::errors::BadValue;
 use crate::field::Field;
 use crate::go_text::quote;
 use crate::names;
+use crate::release::Fact;
 use crate::value::Value;
 
 pub(super) const VOLUME: Rules = &[
@@ -51,7 +52,7 @@ const SOURCES: Union = Union {
         ("scaleIO", &[Required("gateway|system|volumeName", &[])]),
         ("csi", CSI),
         ("ephemeral", &[Required("volumeClaimTemplate", &[At("metadata", CLAIM_METADATA), At("spec", CLAIM_SPEC)]), Check(claim_name)]),
-        ("image", &[If(|image| image.pod().is_root(), &[Required("reference", &[])]), Required("pullPolicy", &[PULL_POLICY])]),
+        ("image", &[If(needs_reference, &[Required("reference", &[])]), Required("pullPolicy", &[PULL_POLICY])]),
     ],
     none: "must specify a volume type",
     surplus: &[Check(surplus_source)],
@@ -95,8 +96,9 @@ const PROJECTION: Rules = &[
     Set("secret|configMap", &[Required("name", &[]), At("items[]", PROJECTED_KEY)]),
     At("downwardAPI.items[]", &[DOWNWARD_FILE, Filled("path", UNIQUE_FILE)]),
     Set("serviceAccountToken", TOKEN),
+    Set("clusterTrustBundle", &[Required("path", FILE_PATH)]),
     If(
-        |source| source.count("secret|configMap|downwardAPI|serviceAccountToken") > 1,
+        |source| source.count("secret|configMap|downwardAPI|serviceAccountToken|clusterTrustBundle|podCertificate") > 1,
         &[Forbidden("may not specify more than 1 volume type per source")],
     ),
 ];
@@ -218,4 +220,8 @@ fn sign(amount: &Field) -> i32 {
 
 fn data_sources_differ(spec: &Field) -> bool {
     ["apiGroup", "kind", "name"].iter().any(|key| spec.get("dataSource").get(key).value() != spec.get("dataSourceRef").get(key).value())
+}
+
+fn needs_reference(image: &Field) -> bool {
+    image.pod().is_root() || image.release().has(Fact::ImageVolumeNeedsReference)
 }

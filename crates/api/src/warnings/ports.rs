@@ -3,6 +3,7 @@
 use super::Warnings;
 use crate::field::{CONTAINERS, Field};
 use crate::go_text::quote;
+use crate::release::Fact;
 use std::collections::BTreeMap;
 
 struct Port<'a> {
@@ -27,6 +28,9 @@ pub(super) fn conflicts(spec: &Field, warnings: &mut Warnings) {
         let conflicts = earlier.iter().filter_map(|other| Some(format!("{} port definition with {}", port.conflict(other)?, other.field)));
         warnings.add_all(field, conflicts);
         earlier.push(port);
+    }
+    if !spec.release().has(Fact::MoreTemplateWarnings) {
+        return;
     }
     let mut by_name = BTreeMap::new();
     for Port { field, name, .. } in ports.iter().filter(|port| !port.name.is_empty()) {

@@ -1,9 +1,10 @@
 //! Warnings about files in a volume whose paths overlap. Models `warningsForOverlappingVirtualPaths` of
-//! pkg/api/pod/warnings.go, without the volume sources that the server drops.
+//! pkg/api/pod/warnings.go, without the files of certificates.
 
 use super::Warnings;
 use crate::field::Field;
 use crate::go_text::quote;
+use crate::release::Fact;
 
 const SOURCES_OF_FILES: &str = "configMap|secret|downwardAPI";
 
@@ -12,22 +13,29 @@ type File = (String, String);
 
 /// Warns about files with the same path, and files inside the path of another.
 pub(super) fn overlapping(volume: &Field, warnings: &mut Warnings) {
+    if !volume.release().has(Fact::OverlappingPathsWarning) {
+        return;
+    }
     let subject = |kind: &str| format!("volume {} ({kind})", quote(volume.get("name").text()));
     for source in volume.select(SOURCES_OF_FILES).iter().filter(|source| source.has("items")) {
         let subject = subject(&describe(source));
         source.select("items[].path").iter().fold(Vec::new(), |files, path| add_file(files, path, "", &subject, warnings));
     }
-    let mut files = Vec::new();
+    let (mut files, mut previous) = (Vec::new(), None);
     for projection in volume.select("projected.sources[]") {
         let subject = subject("Projected");
         let listed = projection.select(SOURCES_OF_FILES).into_iter().find(|source| source.has("items"));
-        let source = listed.unwrap_or_else(|| projection.get("serviceAccountToken"));
-        if source.is_set() {
-            let origin = format!(" ({})", describe(&source));
+        let own = listed.or(Some(projection.get("serviceAccountToken")).filter(Field::is_set));
+        let is_empty = own.is_none() && projection.count(SOURCES_OF_FILES) + projection.count("clusterTrustBundle|podCertificate") == 0;
+        if is_empty {
+            warnings.0.push(format!("{subject} has no sources provided"));
+            continue;
+        }
+        previous = own.or(previous.filter(|_| volume.release().has(Fact::FalseOverlapWarning)));
+        if let Some(source) = &previous {
+            let origin = format!(" ({})", describe(source));
             let paths = source.select(if source.key() == "serviceAccountToken" { "path" } else { "items[].path" });
             files = paths.iter().fold(files, |files, path| add_file(files, path, &origin, &subject, warnings));
-        } else if projection.count(SOURCES_OF_FILES) == 0 {
-            warnings.0.push(format!("{subject} has no sources provided"));
         }
     }
 }

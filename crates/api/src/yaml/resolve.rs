@@ -112,7 +112,7 @@ fn parse_float(text: &str) -> Option<f64> {
 }
 
 /// Returns whether a text stays a string when printed without quotes. Models the check in `encoder.stringv`.
-pub(crate) fn is_plain_string(text: &str) -> bool {
+pub fn is_plain_string(text: &str) -> bool {
     matches!(resolve_plain(text), Scalar::String(_)) && !is_timestamp(text) && !is_base_60(text)
 }
 

@@ -3,7 +3,7 @@
 use super::{SCENARIO_SUFFIX, TRACE_SUFFIX, beside, collect};
 use crate::input::read;
 use rollscope_api::release::Release;
-use rollscope_conformance::{Report, compare_hashes, compare_trace_in, compare_with_trace_of_1_36};
+use rollscope_conformance::{Report, compare_hashes, compare_texts, compare_trace_in, compare_with_trace_of_1_36};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -45,6 +45,18 @@ pub(super) fn hashes(file: &Path, text: &str) -> Report {
     // Without this file, lines that need it do not agree.
     let manifests = read(&file.with_file_name("../api/hash.jsonl")).map(|source| source.text).unwrap_or_default();
     compare_hashes(&file.file_name().unwrap_or_default().to_string_lossy(), text, &manifests)
+}
+
+/// Returns whether a file has answers by release.
+pub(super) fn has_texts(text: &str) -> bool {
+    let first = text.lines().next().and_then(|line| serde_json::from_str::<serde_json::Value>(line).ok());
+    first.is_some_and(|line| line.get("since").is_some())
+}
+
+pub(super) fn texts(file: &Path, text: &str) -> Report {
+    // Without the file that a line names, it does not agree.
+    let manifests = |name: &str| read(&file.with_file_name("../api").join(name)).map(|source| source.text).unwrap_or_default();
+    compare_texts(&file.file_name().unwrap_or_default().to_string_lossy(), text, &manifests)
 }
 
 fn compare(release: Release, scenario: &Path, recorded: &str) -> Result<Report, String> {

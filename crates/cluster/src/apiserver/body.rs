@@ -7,9 +7,10 @@ use super::validation::metadata;
 use crate::object::{RESOURCES, Resource};
 use rollscope_api::decode::{self, Decoded, StrictError};
 use rollscope_api::errors::{ApiError, FieldError};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::validation::{self, update};
 use rollscope_api::value::{Position, Value};
-use rollscope_api::{defaults, disabled_fields, schema, warnings};
+use rollscope_api::{defaults, disabled_fields, schema};
 
 pub(super) struct Body {
     /// The object as it will be stored.
@@ -20,7 +21,7 @@ pub(super) struct Body {
 
 /// Decodes the body of a creation or update strictly and applies defaults. Fails with BadRequest. Models the decoding in
 /// `createHandler` and `transformDecodeError`.
-pub(super) fn decode(resource: Resource, namespace: &str, body: &Value) -> Result<Body, ApiError> {
+pub(super) fn decode(release: Release, resource: Resource, namespace: &str, body: &Value) -> Result<Body, ApiError> {
     let refuse = |message: &str, field_errors: Vec<FieldError>| {
         let message = decode::cannot_be_handled(body, resource.info().kind, message);
         ApiError { field_errors, ..ApiError::bad_request(message) }
@@ -31,14 +32,14 @@ pub(super) fn decode(resource: Resource, namespace: &str, body: &Value) -> Resul
     if !is_registered(body) {
         return Err(wrong_kind(&decode::no_kind_is_registered(body)));
     }
-    let decoded = decode::decode(body).map_err(|error| wrong("", &error.message, error.position))?;
+    let decoded = decode::decode_in(release, body).map_err(|error| wrong("", &error.message, error.position))?;
     if let Some(message) = decoded.strict_message() {
         return Err(refuse(&message, unknown_fields(&decoded)));
     }
     if decoded.kind != resource.info().kind && decoded.kind.eq_ignore_ascii_case(resource.info().kind) {
         return Err(wrong_kind(&decode::no_kind_is_registered(body)));
     }
-    check_kind(resource, &decoded).map_err(|error| match error {
+    check_kind(release, resource, &decoded).map_err(|error| match error {
         WrongKind::Kind(why) => wrong_kind(&why),
         WrongKind::Version(why) => ApiError::bad_request(why),
     })?;
@@ -48,7 +49,7 @@ pub(super) fn decode(resource: Resource, namespace: &str, body: &Value) -> Resul
         Resource::LimitRanges => "spec.limits",
         _ => "spec.hard",
     };
-    complete(resource, namespace, decoded.value, body).map_err(|why| wrong(field, &why, validation::position(body, field)))
+    complete(release, resource, namespace, decoded.value, body).map_err(|why| wrong(field, &why, validation::position(body, field)))
 }
 
 /// Returns whether the kind exists in that version.
@@ -65,7 +66,7 @@ enum WrongKind {
 }
 
 /// Fails if the kind or version of an object does not match its URL.
-fn check_kind(resource: Resource, decoded: &Decoded) -> Result<(), WrongKind> {
+fn check_kind(release: Release, resource: Resource, decoded: &Decoded) -> Result<(), WrongKind> {
     let info = resource.info();
     let group = |api_version: &str| api_version.split_once('/').map_or("core", |(group, _)| group).to_string();
     if decoded.kind != info.kind {
@@ -74,7 +75,7 @@ fn check_kind(resource: Resource, decoded: &Decoded) -> Result<(), WrongKind> {
         return Err(WrongKind::Kind(format!("converting ({from}) to ({to}): unknown conversion")));
     }
     let (found, expected) = (&decoded.api_version, info.api_version());
-    if !info.is_served_in(found) {
+    if !info.is_served_by(release, found) {
         let message = format!("the API version in the data ({found}) does not match the expected API version ({expected})");
         return Err(WrongKind::Version(message));
     }
@@ -90,14 +91,15 @@ fn unknown_fields(decoded: &Decoded) -> Vec<FieldError> {
 /// Decodes a patched object. Unknown fields cause warnings or an error, depending on `validation`. Models the second half
 /// of `applyPatchToCurrentObject`.
 pub(super) fn decode_patched(
+    release: Release,
     (resource, namespace): (Resource, &str),
     patched: Patched,
     validation: FieldValidation,
     warnings: &mut Vec<String>,
 ) -> Result<Body, ApiError> {
     let invalid = |message: &str| ApiError::invalid("", "", vec![FieldError::invalid("patch", &patched.shown, message)]);
-    let decoded = decode::decode(&patched.object).map_err(|error| invalid(&error.message))?;
-    if let Err(WrongKind::Kind(message) | WrongKind::Version(message)) = check_kind(resource, &decoded) {
+    let decoded = decode::decode_in(release, &patched.object).map_err(|error| invalid(&error.message))?;
+    if let Err(WrongKind::Kind(message) | WrongKind::Version(message)) = check_kind(release, resource, &decoded) {
         return Err(invalid(&message));
     }
     let mut found: Vec<String> = decoded.strict_errors.into_iter().map(|error| error.message).collect();
@@ -108,11 +110,11 @@ pub(super) fn decode_patched(
         FieldValidation::Warn => warnings.extend(unknown),
         FieldValidation::Strict => return Err(invalid(&format!("strict decoding error: {}", unknown.join(", ")))),
     }
-    complete(resource, namespace, decoded.value, &patched.object).map_err(|message| invalid(&message))
+    complete(release, resource, namespace, decoded.value, &patched.object).map_err(|message| invalid(&message))
 }
 
 /// Applies defaults and drops fields whose feature gate is disabled.
-fn complete(resource: Resource, namespace: &str, mut value: Value, sent: &Value) -> Result<Body, String> {
+fn complete(release: Release, resource: Resource, namespace: &str, mut value: Value, sent: &Value) -> Result<Body, String> {
     if resource.info().namespaced && value.at_path(&["metadata", "namespace"]).is_none() {
         value.entry("metadata").set("namespace", Value::from(namespace));
     }
@@ -125,30 +127,24 @@ fn complete(resource: Resource, namespace: &str, mut value: Value, sent: &Value)
         }
         _ => unstructured::apply_defaults(resource, &mut value)?,
     }
+    defaults::convert_from_extensions(&mut value);
     let mut written = validation::as_written(&value, sent);
-    if matches!(resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods) {
-        disabled_fields::drop_from(&mut value);
-        disabled_fields::drop_from(&mut written);
+    if !release.has(Fact::ValuesAsJson) {
+        validation::restore_notation(&mut written, sent);
+    }
+    if matches!(resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::HorizontalPodAutoscalers) {
+        disabled_fields::drop_in(release, &mut value);
+        disabled_fields::drop_in(release, &mut written);
     }
     Ok(Body { value, written })
 }
 
 /// Validates a new object. Models the strategies' `Validate`.
-pub(super) fn validate(resource: Resource, object: &Value) -> Vec<FieldError> {
-    match resource {
-        Resource::Deployments => validation::deployment(object),
-        Resource::ReplicaSets => validation::replica_set(object),
-        Resource::Pods => validation::pod(object),
-        Resource::ResourceQuotas => validation::resource_quota(object),
-        Resource::Services => validation::service(object),
-        Resource::HorizontalPodAutoscalers => validation::autoscaler(object),
-        Resource::PodDisruptionBudgets => validation::budget(object),
-        _ => {
-            let mut errors = metadata::validate(resource, object);
-            errors.extend(unstructured::validate(resource, object));
-            errors
-        }
-    }
+pub(super) fn validate(release: Release, resource: Resource, object: &Value) -> Vec<FieldError> {
+    validation::new_object_in(release, resource.info().kind, object).unwrap_or_else(|| {
+        let errors = metadata::validate(resource, object).into_iter().chain(unstructured::validate(resource, object));
+        errors.map(|error| error.in_words_of(release)).collect()
+    })
 }
 
 /// Refuses an object that breaks the rules of its kind. Each error gets its position in the text that the object was read from.
@@ -158,34 +154,8 @@ pub(super) fn invalid(resource: Resource, name: &str, written: &Value, mut error
 }
 
 /// Validates an update. Models the strategies' `ValidateUpdate`.
-pub(super) fn validate_update(resource: Resource, new: &Value, old: &Value) -> Vec<FieldError> {
-    match resource {
-        Resource::Deployments => update::deployment(new, old),
-        Resource::ReplicaSets => update::replica_set(new, old),
-        Resource::Services => update::service(new, old),
-        Resource::HorizontalPodAutoscalers => update::autoscaler(new, old),
-        Resource::PodDisruptionBudgets => update::budget(new, old),
-        _ => validate(resource, new),
-    }
-}
-
-/// Returns the warnings about a new object. Models the strategies' `WarningsOnCreate`.
-pub(super) fn warnings(resource: Resource, object: &Value) -> Vec<String> {
-    match resource {
-        Resource::Deployments | Resource::ReplicaSets => warnings::deployment(object),
-        Resource::Pods => warnings::pod(object),
-        Resource::Services => warnings::service(object),
-        _ => Vec::new(),
-    }
-}
-
-/// Returns the warnings about an update. Models the strategies' `WarningsOnUpdate`.
-pub(super) fn update_warnings(resource: Resource, new: &Value, old: &Value) -> Vec<String> {
-    match resource {
-        Resource::Deployments | Resource::ReplicaSets => warnings::deployment_update(new, old),
-        Resource::Services => warnings::service(new),
-        _ => Vec::new(),
-    }
+pub(super) fn validate_update(release: Release, resource: Resource, new: &Value, old: &Value) -> Vec<FieldError> {
+    update::object_in(release, resource.info().kind, new, old).unwrap_or_else(|| validate(release, resource, new))
 }
 
 /// Copies fields that updates cannot change from the old object. Models `rest.BeforeUpdate`.

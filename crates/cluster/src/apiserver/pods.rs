@@ -14,7 +14,7 @@ use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::meta::Labels;
 use rollscope_api::names::{RANDOM_SUFFIX_LENGTH, generated_name_base};
 use rollscope_api::pod::{Pod, PodCondition, PodPhase, PodSpec, PodStatus};
-use rollscope_api::release::Fact;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::validation;
 use rollscope_api::value::Value;
 use std::collections::VecDeque;
@@ -47,7 +47,7 @@ impl PreparedSpecs {
 
     /// Applies the defaults that only Pods have, those of LimitRanges and the default tolerations, and validates the result. A template's
     /// spec may contain fields that are invalid in a Pod.
-    fn prepare(&mut self, pod: &Pod, limits: Vec<Object>) -> Rc<Prepared> {
+    fn prepare(&mut self, release: Release, pod: &Pod, limits: Vec<Object>) -> Rc<Prepared> {
         let (given, labels) = (pod.spec.clone(), pod.metadata.labels.clone());
         if let Some(known) = self.latest.iter().find(|known| known.given == given && known.labels == labels && known.limits == limits) {
             return known.clone();
@@ -59,7 +59,8 @@ impl PreparedSpecs {
         let mut spec = with_default_tolerations(pod.get("spec").cloned().unwrap_or_default());
         pod.set("spec", spec.clone());
         admission::resolve_label_keys(&mut spec, &labels);
-        let prepared = Rc::new(Prepared { given, labels, limits, spec: Rc::new(PodSpec::new(spec)), errors: validation::pod(&pod) });
+        let errors = validation::new_object_in(release, "Pod", &pod).unwrap_or_default();
+        let prepared = Rc::new(Prepared { given, labels, limits, spec: Rc::new(PodSpec::new(spec)), errors });
         self.latest.truncate(PreparedSpecs::KEPT - 1);
         self.latest.push_front(prepared.clone());
         prepared
@@ -103,7 +104,7 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
         admission::name_default_account(&mut pod);
         limits.extend(server.store.list_in(Resource::LimitRanges, &namespace).cloned());
     }
-    let prepared = server.pod_specs.prepare(&pod, limits);
+    let prepared = server.pod_specs.prepare(server.release, &pod, limits);
     pod.spec = prepared.spec.clone();
     if pod.metadata.name.is_empty() {
         pod.metadata.name = generate_name(&pod.metadata.generate_name, server.pods_named);

@@ -4,6 +4,7 @@
 
 use super::write::{Target, Update};
 use super::{ApiServer, body, patch, scale, write};
+use rollscope_api::beta;
 use rollscope_api::errors::ApiError;
 use rollscope_api::meta::Uid;
 use rollscope_api::value::Value;
@@ -40,11 +41,13 @@ pub enum FieldValidation {
 pub struct PatchOptions {
     pub dry_run: bool,
     pub validation: FieldValidation,
+    /// The version in the URL, if it is a beta version. The patch applies to the object as that version shows it.
+    pub beta_version: Option<&'static str>,
 }
 
 impl PatchOptions {
     pub fn strict(dry_run: bool) -> PatchOptions {
-        PatchOptions { dry_run, validation: FieldValidation::Strict }
+        PatchOptions { dry_run, validation: FieldValidation::Strict, beta_version: None }
     }
 }
 
@@ -94,7 +97,7 @@ pub(crate) struct PatchRequest<'a> {
     pub(crate) subresource: Option<Subresource>,
     pub(crate) kind: PatchType,
     pub(crate) patch: &'a Value,
-    pub(crate) validation: FieldValidation,
+    pub(crate) options: PatchOptions,
 }
 
 impl ApiServer {
@@ -105,21 +108,21 @@ impl ApiServer {
     }
 
     pub(crate) fn put(&mut self, target: Target<'_>, object: &Value) -> Result<Served, ApiError> {
-        let body = body::decode(target.resource, target.namespace, object)?;
+        let body = body::decode(self.release(), target.resource, target.namespace, object)?;
         write::update(self, target, body, Update::Put)
     }
 
     pub(crate) fn patch(&mut self, request: PatchRequest<'_>) -> Result<Served, ApiError> {
-        let PatchRequest { target, subresource, kind, patch, validation } = request;
+        let PatchRequest { target, subresource, kind, patch, options } = request;
         if subresource == Some(Subresource::Scale) {
             let current = scale::get(self, target)?;
             let patched = patch::apply(kind, &current, patch)?;
             return scale::update(self, target, &patched.object);
         }
-        let current = self.get(target)?;
+        let current = beta::shown_as(self.get(target)?, options.beta_version);
         let patched = patch::apply(kind, &current, patch)?;
         let mut warnings = Vec::new();
-        let value = body::decode_patched((target.resource, target.namespace), patched, validation, &mut warnings)?;
+        let value = body::decode_patched(self.release(), (target.resource, target.namespace), patched, options.validation, &mut warnings)?;
         let how = if subresource.is_some() { Update::PatchStatus } else { Update::Patch };
         let mut served = write::update(self, target, value, how)?;
         served.warnings.splice(0..0, warnings);

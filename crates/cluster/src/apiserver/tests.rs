@@ -163,7 +163,7 @@ fn unknown_fields_in_patches_cause_errors_or_warnings() {
          \"spec.foo\", unknown field \"spec.template.bar\""
     );
     let patch = read(unknown);
-    let warn = PatchOptions { dry_run: false, validation: FieldValidation::Warn };
+    let warn = PatchOptions { validation: FieldValidation::Warn, ..PatchOptions::strict(false) };
     let served = cluster.api_patch(Resource::Deployments, "default", "web", None, PatchType::Merge, &patch, warn);
     let warnings = served.expect("unknown fields only cause warnings").warnings;
     assert_eq!(warnings, ["unknown field \"spec.foo\"", "unknown field \"spec.template.bar\""]);

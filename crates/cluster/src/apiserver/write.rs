@@ -11,7 +11,6 @@ use super::store::{Key, key};
 use super::{admission, pods, service_addresses, unstructured, validation};
 use crate::object::{Object, Resource, Unstructured};
 use ecow::{EcoString, eco_format};
-use rollscope_api::defaults;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::meta::{ObjectMeta, Uid};
@@ -21,6 +20,7 @@ use rollscope_api::pod::Pod;
 use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::value::{Map, Value};
+use rollscope_api::{beta, defaults, warnings};
 use std::rc::Rc;
 
 /// The URL of an object.
@@ -72,7 +72,8 @@ fn ensure_namespace(target: Target<'_>, metadata: &mut ObjectMeta) -> Result<(),
 
 /// Creates an object. Models `Store.Create`.
 pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str, sent: &Value) -> Result<Served, ApiError> {
-    let Body { mut value, mut written } = with_addresses(server, resource, body::decode(resource, namespace, sent)?, None)?;
+    let release = server.release();
+    let Body { mut value, mut written } = with_addresses(server, resource, body::decode(release, resource, namespace, sent)?, None)?;
     let mut metadata = metadata_of(&value);
     ensure_namespace(Target { resource, namespace, name: "" }, &mut metadata)?;
     server.now().stamp_creation(&mut metadata);
@@ -94,17 +95,17 @@ pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str
             }
         }
     }
-    let errors = body::validate(resource, &written);
+    let errors = body::validate(release, resource, &written);
     if !errors.is_empty() {
         return Err(body::invalid(resource, &metadata.name, &written, errors));
     }
-    let warnings = body::warnings(resource, &written);
+    let warnings = warnings::new_object_in(release, resource.info().kind, &written);
     if resource == Resource::Pods && generated {
         // Pods get their generated names later, when they are stored.
         metadata.name.clear();
     }
     let object = store_new_object(server, resource, &value, metadata)?;
-    Ok(Served { object: object.to_value(), warnings })
+    Ok(Served { object: beta::shown_as(object.to_value(), beta::version_of(sent)), warnings })
 }
 
 fn counts_generations(resource: Resource, release: Release) -> bool {
@@ -209,7 +210,7 @@ fn stored_value(resource: Resource, value: &Value, old: Option<&Object>) -> Valu
 
 /// Replaces an object by a decoded one. Models `Store.Update`.
 pub(super) fn update(server: &mut ApiServer, target: Target<'_>, sent: Body, how: Update) -> Result<Served, ApiError> {
-    let resource = target.resource;
+    let (resource, release) = (target.resource, server.release());
     let missing = || ApiError::not_found(&target.group_resource(), target.name);
     let old = server.store().get(resource, &target.key()).cloned().ok_or_else(missing)?;
     let Body { value, mut written } = with_addresses(server, resource, sent, Some(&old))?;
@@ -229,21 +230,23 @@ pub(super) fn update(server: &mut ApiServer, target: Target<'_>, sent: Body, how
         }
     }
     body::prepare_for_update(&mut written, &before);
-    let errors = validate_update(resource, (&written, &new), (&before, &old), how);
+    let errors = validate_update(release, resource, (&written, &new), (&before, &old), how);
     if !errors.is_empty() {
         return Err(body::invalid(resource, target.name, &written, errors));
     }
-    let warnings = if how == Update::PatchStatus { Vec::new() } else { body::update_warnings(resource, &written, &before) };
+    let warnings =
+        if how == Update::PatchStatus { Vec::new() } else { warnings::update_in(release, resource.info().kind, &written, &before) };
     if should_delete_during_update(new.metadata(), old.metadata()) {
         server.commit(resource, target.key(), None);
         return Ok(Served { object: new.to_value(), warnings });
     }
     let stored = server.replace_object(resource, &old, new);
-    Ok(Served { object: stored.to_value(), warnings })
+    Ok(Served { object: beta::shown_as(stored.to_value(), beta::version_of(&value)), warnings })
 }
 
 /// Models the strategies' `ValidateUpdate`.
 fn validate_update(
+    release: Release,
     resource: Resource,
     (written, new): (&Value, &Object),
     (before, old): (&Value, &Object),
@@ -257,7 +260,7 @@ fn validate_update(
     if let Some(uid) = text(written).as_str().filter(|_| text(written) != text(before)) {
         errors.push(FieldError::invalid("metadata.uid", uid, "field is immutable"));
     }
-    errors.extend(body::validate_update(resource, written, before));
+    errors.extend(body::validate_update(release, resource, written, before));
     match (new, old) {
         (Object::Pod(new), Object::Pod(old)) => errors.extend(validation::pod_update::validate(new, old)),
         (Object::Node(new), _) => errors.extend(validation::node::validate(new)),

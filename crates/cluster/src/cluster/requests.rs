@@ -69,7 +69,7 @@ impl Cluster {
         options: PatchOptions,
     ) -> Result<Served, ApiError> {
         let target = Target { resource, namespace, name };
-        let request = PatchRequest { target, subresource, kind, patch, validation: options.validation };
+        let request = PatchRequest { target, subresource, kind, patch, options };
         self.serve_update(target, options.dry_run, |server| server.patch(request))
     }
 

@@ -6,6 +6,7 @@ use crate::flags::{Call, Flag, FlagType, flag};
 use crate::outcome::Outcome;
 use crate::resources::ALL;
 use crate::tabwriter::TabWriter;
+use rollscope_api::release::Fact;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
 
 pub(crate) const FLAGS: &[Flag] = &[
@@ -100,6 +101,7 @@ pub(crate) fn api_versions(context: &mut Context<'_>, call: &Call) -> Result<Out
     let served = RESOURCES.iter().filter(|info| info.resource != Resource::Leases || has_leases(context));
     let mut versions: Vec<String> = served.map(ResourceInfo::api_version).collect();
     versions.push("autoscaling/v1".into());
+    versions.extend(rollscope_api::beta::VERSIONS.into_iter().filter(|_| call.release.has(Fact::BetaApis)).map(String::from));
     versions.sort();
     versions.dedup();
     versions.iter().for_each(|version| context.println(version));

@@ -7,9 +7,10 @@ use crate::error::CommandError;
 use crate::find::{self, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag};
 use crate::outcome::Outcome;
-use crate::output::print_result;
+use crate::output::{add_null_times_to_new, print_result};
 use crate::record::record;
 use rollscope_api::quantity::Quantity;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 
@@ -28,7 +29,7 @@ const INCOMPATIBLE: &str = "failed to create autoscaling/v2 HPA and the configur
 
 /// Runs `kubectl autoscale`. Models `AutoscaleOptions.Run`.
 pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
-    if call.has("cpu-percent") {
+    if call.has("cpu-percent") && call.release.has(Fact::AutoscaleHasCpuAndMemory) {
         context.println("Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).");
     }
     if !call.has("max") {
@@ -93,6 +94,7 @@ fn create(context: &mut Context<'_>, call: &Call, info: &Info, metrics: &[Value]
         ("metadata", Value::map([("name", Value::from(name))])),
         ("spec", spec),
     ]);
+    add_null_times_to_new(call.release, &mut object);
     record(call, &mut object);
     if call.has("namespace") {
         object.entry("metadata").set("namespace", Value::from(info.namespace.as_str()));
@@ -109,13 +111,16 @@ fn create(context: &mut Context<'_>, call: &Call, info: &Info, metrics: &[Value]
         let served = served.map_err(|error| {
             // kubectl tries again with autoscaling/v1. The error is the same if that version supports the metrics.
             let cpu = call.text("cpu");
-            if cpu.ends_with('%') && !call.has("memory") {
+            if cpu.ends_with('%') && !call.has("memory") || !call.release.has(Fact::AutoscaleHasCpuAndMemory) {
                 return CommandError::from(error);
             }
             CommandError::new(format!("{INCOMPATIBLE}: {}", if cpu.is_empty() { "empty input" } else { "%!w(<nil>)" }))
         })?;
         context.print_warnings(&served.warnings);
         object = served.object;
+    }
+    if call.release.has(Fact::OldKubectlWords) && !call.has("output") {
+        return print_result(context, call, info.resource, &info.object, "autoscaled");
     }
     print_result(context, call, resource, &object, if dry_run == DryRun::Client { "created" } else { "autoscaled" })
 }

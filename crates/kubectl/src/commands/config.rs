@@ -94,7 +94,7 @@ pub(crate) fn view(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Co
         printer => printer,
     };
     // The resource is needed for names only, and a configuration has none.
-    let text = printer.format(Resource::ConfigMaps, &kubeconfig(&context.cluster.context_namespace), "", 0)?;
+    let text = printer.format(call.release, Resource::ConfigMaps, &kubeconfig(&context.cluster.context_namespace), "", 0)?;
     context.out.push_str(&text);
     Ok(Outcome::Done)
 }

@@ -7,6 +7,7 @@ use crate::find::{self, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::{Outcome, WaitingCommand};
 use rollscope_api::meta::Uid;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::{DeleteOptions, Deleted, Propagation};
 use rollscope_cluster::apiserver::store::key;
@@ -134,12 +135,13 @@ fn delete_one(context: &mut Context<'_>, call: &Call, info: &Info, options: &Opt
     }
     let kind = info.resource.info().group_kind().to_lowercase();
     let mut operation = if options.grace_period == 0 { "force deleted".to_string() } else { "deleted".to_string() };
-    if info.resource.info().namespaced {
+    if info.resource.info().namespaced && call.release.has(Fact::DeleteNamesNamespace) {
         operation.push_str(&format!(" from {} namespace", info.namespace));
     }
     operation.push_str(options.dry_run.suffix());
     context.println(match call.text("output") {
         "name" => format!("{kind}/{}", info.name),
+        _ if call.release.has(Fact::OldKubectlWords) => format!("{} \"{}\" {operation}", info.resource.info().singular, info.name),
         _ => format!("{kind} \"{}\" {operation}", info.name),
     });
     Ok(uid)

@@ -9,6 +9,7 @@ use crate::find::{self, Info, Query};
 use crate::flags::Call;
 use crate::manifests::first_document;
 use crate::outcome::Outcome;
+use crate::output::with_null_times;
 use crate::update;
 use rollscope_api::decode::drop_null_members;
 use rollscope_api::value::Value;
@@ -57,7 +58,7 @@ fn file_name(info: &Info) -> String {
 
 /// Returns an object as YAML, before and after the manifest is applied. The first text is empty if the object does not exist.
 fn live_and_merged(context: &mut Context<'_>, info: &Info) -> Result<(String, String), CommandError> {
-    let (mut live, mut merged) = match find::get(context, info.resource, &info.namespace, &info.name) {
+    let (mut live, mut merged) = match info.read(context) {
         Ok(live) => {
             let merged = patched(context, info, &live)?;
             (Some(live), merged)
@@ -73,7 +74,8 @@ fn live_and_merged(context: &mut Context<'_>, info: &Info) -> Result<(String, St
     if info.resource == Resource::Secrets {
         mask(live.as_mut(), &mut merged);
     }
-    Ok((live.as_ref().map(Value::to_yaml).unwrap_or_default(), merged.to_yaml()))
+    let yaml = |object: &Value| with_null_times(context.cluster.release(), object).to_yaml();
+    Ok((live.as_ref().map(yaml).unwrap_or_default(), yaml(&merged)))
 }
 
 /// Sends the patch of `apply` as a dry run. Unlike `apply`, it leaves the annotation `LAST_APPLIED` as it is.
@@ -86,7 +88,7 @@ fn patched(context: &mut Context<'_>, info: &Info, live: &Value) -> Result<Value
         None => *annotations = Value::map([]),
     }
     let original = last_applied.unwrap_or_else(|| Value::map([]));
-    let patch = Versions::new(live, &modified).with_last_applied(&original).patch(schema_of(info.resource)).map_err(CommandError::new)?;
+    let patch = Versions::new(live, &modified).with_last_applied(&original).patch(schema_of(live)).map_err(CommandError::new)?;
     update::patch(context, info, PatchType::Strategic, &patch, true)
 }
 

@@ -12,6 +12,7 @@ use crate::outcome::Outcome;
 use crate::record;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::Hint;
+use rollscope_api::release::Fact;
 
 /// Verbs of kubectl that are not modelled: they need running containers, local files or other clusters.
 const NOT_MODELLED: &[&str] =
@@ -79,13 +80,30 @@ pub(crate) fn edit_call(args: &[String]) -> Option<Call> {
 pub(crate) fn run(context: &mut Context<'_>, args: &[String]) -> Result<Outcome, CommandError> {
     let (command, mut call) = parse(args)?;
     call.context_namespace.clone_from(&context.cluster.context_namespace);
-    if call.has("record") {
+    call.release = context.cluster.release();
+    refuse_newer_flags(&call)?;
+    if call.has("record") && !call.release.has(Fact::OldKubectlWords) {
         context.println(record::DEPRECATED);
     }
     match command {
         Some(command) if !call.bool("help") => (command.run)(context, &call),
         _ => help::print_help(context, command),
     }
+}
+
+/// Fails if the command line has a flag, or a value of one, that came after its release.
+fn refuse_newer_flags(call: &Call) -> Result<(), CommandError> {
+    const FLAGS: [(&str, Fact); 3] =
+        [("cpu", Fact::AutoscaleHasCpuAndMemory), ("memory", Fact::AutoscaleHasCpuAndMemory), ("max-depth", Fact::ExplainHasMaxDepth)];
+    if let Some((name, _)) = FLAGS.iter().find(|(name, fact)| call.has(name) && !call.release.has(*fact)) {
+        let error = flags::flag_error(&call.path, &[], &format!("unknown flag: --{name}"));
+        return Err(error.hint(Hint::new("kubectl {} does not have this flag yet", &[&call.release])));
+    }
+    let subresource = call.text("subresource");
+    if !matches!(subresource, "" | "status" | "scale") && !call.release.has(Fact::AnySubresource) {
+        return Err(CommandError::new(format!("invalid subresource value: {}. Must be one of [status scale]", quote(subresource))));
+    }
+    Ok(())
 }
 
 /// Returns the command and its parsed flags and arguments.

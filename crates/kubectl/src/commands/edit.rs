@@ -15,7 +15,7 @@ use crate::find::{self, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag};
 use crate::json::json;
 use crate::manifests::{Namespace, first_document, info_for_data};
-use crate::output::{Printer, print_object};
+use crate::output::{Printer, print_object, with_null_times};
 use crate::process::EditRequest;
 use crate::record::record;
 use crate::resources::kind_and_name;
@@ -24,6 +24,7 @@ use rollscope_api::client_validation;
 use rollscope_api::errors::{ApiError, FieldError, Reason};
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::Hint;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_api::yaml;
 use rollscope_cluster::apiserver::request::PatchType;
@@ -138,7 +139,8 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
         Some(Saved::Patch(patch)) => return send(context, call, patch),
         None => {
             let info = find_one(context, call)?;
-            let text = if as_json { json(&info.object) } else { format!("{INSTRUCTIONS}{}", info.object.to_yaml()) };
+            let shown = with_null_times(call.release, &info.object);
+            let text = if as_json { json(&shown) } else { format!("{INSTRUCTIONS}{}", shown.to_yaml()) };
             let subject = kind_and_name(info.resource, &info.object);
             let error = CommandError::new(format!("there is no editor here to open {subject} in"));
             context.edit = Some(EditRequest::Open { subject, text });
@@ -212,7 +214,8 @@ fn parse_edited(call: &Call, original: &str, edited: &str) -> Result<Saved, Refu
     let name = before.at_path(&["metadata", "name"]).and_then(Value::as_str).unwrap_or_default();
     let invalid = |reason: &str| {
         let cause = FieldError::invalid("<nil>", "The edited file failed validation", reason);
-        let resource = info_for_data(before.clone(), Namespace::Default(""), FILE).map(|info| info.resource.info().group_resource());
+        let resource =
+            info_for_data(reader(&before), before.clone(), Namespace::Default(""), FILE).map(|info| info.resource.info().group_resource());
         Refusal::invalid(&resource.unwrap_or_default(), name, vec![cause])
     };
     let mut documents = yaml::parse_documents(edited).into_iter();
@@ -234,6 +237,11 @@ fn parse_edited(call: &Call, original: &str, edited: &str) -> Result<Saved, Refu
     create_patch(call, &before, after)
 }
 
+/// Returns a release that serves the version in which an object was opened. A saved text is read without a cluster.
+fn reader(opened: &Value) -> Release {
+    rollscope_api::beta::version_of(opened).map_or(Release::default(), |_| Release::V1_15)
+}
+
 /// The name of the text in errors.
 const FILE: &str = "edited-file";
 
@@ -248,7 +256,7 @@ fn create_patch(call: &Call, before: &Value, after: Value) -> Result<Saved, Refu
     let syntax_error = |error: CommandError| Refusal::new(format!("The edited file had a syntax error: {}", message(error)));
     // The object was found in this namespace, which `-n` or kubectl's context has named.
     let namespace = fields::namespace(before);
-    let mut info = info_for_data(after, Namespace::Default(namespace), FILE).map_err(syntax_error)?;
+    let mut info = info_for_data(reader(before), after, Namespace::Default(namespace), FILE).map_err(syntax_error)?;
     let member = |object: &Value, path: &[&str]| object.at_path(path).cloned();
     if member(before, &["metadata", "uid"]) != member(&info.object, &["metadata", "uid"]) {
         let subject = kind_and_name(info.resource, &info.object);
@@ -265,7 +273,7 @@ fn create_patch(call: &Call, before: &Value, after: Value) -> Result<Saved, Refu
         info.object = with_last_applied(&info.object);
     }
     record(call, &mut info.object);
-    let difference = update::difference(before, &info.object, info.resource);
+    let difference = update::difference(before, &info.object);
     let difference = difference.map_err(|error| Refusal::new(message(error)))?;
     Ok(difference.map_or(Saved::Unchanged, Saved::Patch))
 }

@@ -87,7 +87,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
         Printer::Operation => TabWriter::for_tables().align(&table(&events, call, context.cluster.now(), call.bool("no-headers"))),
         // kubectl prints the name of the list, which has none.
         Printer::Name => String::new(),
-        printer => printer.format(Resource::Events, &list(events), "", 0)?,
+        printer => printer.format(call.release, Resource::Events, &list(events), "", 0)?,
     };
     context.out.push_str(&text);
     Ok(Outcome::Done)

@@ -11,7 +11,7 @@ use crate::fields::{at, items, number};
 use crate::find::{self, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::Outcome;
-use crate::output::print_result;
+use crate::output::{add_null_times_to_new, print_result};
 use crate::record::record;
 use crate::selectors::go_expressions;
 use rollscope_api::go_text::quote;
@@ -48,6 +48,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
 
 fn expose(context: &mut Context<'_>, call: &Call, info: &Info, dry_run: DryRun) -> Result<(), CommandError> {
     let mut service = service_for(call, info)?;
+    add_null_times_to_new(call.release, &mut service);
     record(call, &mut service);
     if dry_run != DryRun::Client {
         let sent = if call.bool("save-config") { with_last_applied(&service) } else { service };

@@ -11,7 +11,8 @@ use crate::output::print_result;
 use crate::record::{CHANGE_CAUSE, change_cause, patch_record};
 use crate::update;
 use rollscope_api::go_text::quote;
-use rollscope_api::names::is_label_value;
+use rollscope_api::names::{in_words_of, is_label_value};
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::PatchType;
 use std::collections::BTreeMap;
@@ -44,7 +45,7 @@ pub(crate) fn label(context: &mut Context<'_>, call: &Call) -> Result<Outcome, C
     let (resources, words) = assignments::split(&call.args, "label", is_assignment)?;
     let given = Assignments::parse(words, |word| {
         let (_, value) = word.split_once('=')?;
-        let reasons = Some(is_label_value(value).join(";")).filter(|reasons| !reasons.is_empty())?;
+        let reasons = Some(in_words_of(call.release, is_label_value(value).join(";"))).filter(|reasons| !reasons.is_empty())?;
         Some(if value.contains('=') {
             format!("invalid label spec: {word}")
         } else {
@@ -74,7 +75,7 @@ fn run(context: &mut Context<'_>, call: &Call, resources: &[String], changes: &C
             return Err(CommandError::new(format!("cannot set --all and {flag} at the same time")));
         }
     }
-    if call.bool("list") && call.has("output") {
+    if call.bool("list") && call.has("output") && (changes.target == Target::Labels || call.release.has(Fact::IgnoredFlagsAreRefused)) {
         return Err(CommandError::new("--list and --output may not be specified together"));
     }
     if resources.is_empty() && !call.has("filename") {
@@ -100,7 +101,7 @@ fn run(context: &mut Context<'_>, call: &Call, resources: &[String], changes: &C
 fn change_one(context: &mut Context<'_>, call: &Call, info: Info, changes: &Changes, single: bool) -> Result<(), CommandError> {
     let key = if changes.target == Target::Labels { "labels" } else { "annotations" };
     let info = match info.is_from_manifest() {
-        true => Info { object: find::get(context, info.resource, &info.namespace, &info.name)?, ..info },
+        true => Info { object: info.read(context)?, ..info },
         false => info,
     };
     let current = info.object.at_path(&["metadata", key]).map(Value::string_map).unwrap_or_default();
@@ -119,11 +120,11 @@ fn change_one(context: &mut Context<'_>, call: &Call, info: Info, changes: &Chan
     let mut patch = Value::map([]);
     added.iter().for_each(|(name, value)| patch.set(name, Value::from(value.as_str())));
     removed.iter().for_each(|name| patch.set(name, Value::null()));
+    let mut members = current.clone();
+    members.extend(changes.set.clone());
+    members.retain(|key, _| !changes.remove.contains(key));
     let mut object = info.object.clone();
     if !sends_patch {
-        let mut members = current.clone();
-        members.extend(added.iter().map(|(key, value)| ((*key).clone(), (*value).clone())));
-        removed.iter().for_each(|key| drop(members.remove(*key)));
         object.entry("metadata").set(key, Value::from(&members));
     } else if !added.is_empty() || !removed.is_empty() || changes.target == Target::Annotations || call.has("resource-version") {
         if changes.target == Target::Annotations
@@ -149,12 +150,23 @@ fn change_one(context: &mut Context<'_>, call: &Call, info: Info, changes: &Chan
     }
     let operation = match (changes.target, added.is_empty(), removed.is_empty()) {
         (Target::Annotations, ..) => "annotated",
+        _ if !call.release.has(Fact::LabelSaysModified) => result_by_length(call, &current, &members),
         (Target::Labels, false, false) => "modified",
         (Target::Labels, false, true) => "labeled",
         (Target::Labels, true, false) => "unlabeled",
         (Target::Labels, true, true) => "not labeled",
     };
     print_result(context, call, info.resource, &object, operation)
+}
+
+/// Before 1.36 kubectl compared the object as JSON, in which an object without labels has gained an empty map.
+fn result_by_length(call: &Call, old: &BTreeMap<String, String>, new: &BTreeMap<String, String>) -> &'static str {
+    let length = |labels| Value::from(labels).to_json().len();
+    match old == new && !old.is_empty() {
+        true => "not labeled",
+        false if length(new) < length(old) && !call.bool("overwrite") => "unlabeled",
+        false => "labeled",
+    }
 }
 
 /// Models `validateNoOverwrites` and `validateNoAnnotationOverwrites`.

@@ -54,7 +54,8 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     }
     for info in &found.infos {
         // Let the server compute the result of `--dry-run=client`, too: kubectl merges patches by the same rules.
-        let options = PatchOptions { dry_run: dry_run != DryRun::None, validation: FieldValidation::Warn };
+        let options =
+            PatchOptions { dry_run: dry_run != DryRun::None, validation: FieldValidation::Warn, beta_version: info.beta_version() };
         let served = context.cluster.api_patch(info.resource, &info.namespace, &info.name, subresource, kind, &patch, options);
         let result = match served {
             Ok(served) => {

@@ -10,6 +10,7 @@ use rollscope_api::defaults::image_name_error;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::Hint;
 use rollscope_api::names::config_key;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 
@@ -20,6 +21,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     short("labels", 'l', FlagType::Text),
     flag("env", FlagType::Repeated),
     flag("port", FlagType::Text),
+    short("filename", 'f', FlagType::List),
     flag("command", FlagType::Bool),
     flag("save-config", FlagType::Bool),
     short("stdin", 'i', FlagType::Bool),
@@ -29,11 +31,16 @@ pub(crate) const FLAGS: &[Flag] = &[
 ];
 
 pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
+    if call.has("filename") && call.release.has(Fact::RunHasPlainerErrors) {
+        let flags = ["shorthand -f", "--filename"].into_iter().skip(usize::from(!call.letters.contains('f')));
+        let reason = "it is ignored by kubectl run and will be removed in a future release";
+        flags.for_each(|flag| context.println(format!("Flag {flag} has been deprecated, {reason}")));
+    }
     if !call.has("image") {
         return Err(CommandError::new("required flag(s) \"image\" not set").hint("kubectl run NAME --image=IMAGE"));
     }
     let Some(name) = call.args.first().map(String::as_str) else {
-        return Err(call.usage_error("NAME is required for run").hint("kubectl run NAME --image=IMAGE"));
+        return Err(misuse(call, "NAME is required for run", "").hint("kubectl run NAME --image=IMAGE"));
     };
     validate(call)?;
     let restart_policy = Some(call.text("restart")).filter(|policy| !policy.is_empty()).unwrap_or("Always");
@@ -61,7 +68,7 @@ fn validate(call: &Call) -> Result<(), CommandError> {
     Err(if image.is_empty() {
         CommandError::new("--image is required").hint("kubectl run NAME --image=IMAGE")
     } else if image_name_error(image).is_some() {
-        CommandError::new(format!("Invalid image name {}: invalid reference format", quote(image)))
+        CommandError::new(format!("{} image name {}: invalid reference format", invalid(call), quote(image)))
     } else if call.bool("stdin") || call.bool("attach") {
         let error = CommandError::new("attaching to a container (-i, -t, --attach) is not simulated, because no programs run here");
         match call.args.iter().any(|word| ["load", "while ", "wget", "curl"].iter().any(|sign| word.contains(sign))) {
@@ -72,16 +79,26 @@ fn validate(call: &Call) -> Result<(), CommandError> {
             false => error.hint(format!("kubectl run {} --image={image}", call.args[0])),
         }
     } else if call.bool("tty") {
-        call.usage_error("-i/--stdin is required for containers with -t/--tty=true")
+        misuse(call, "-i/--stdin is required for containers with -t/--tty=true", "")
     } else if !matches!(restart, "" | "Always" | "OnFailure" | "Never") {
-        call.usage_error(&format!("invalid restart policy: {restart}"))
+        misuse(call, &format!("invalid restart policy: {restart}"), ", valid values are: Always, OnFailure, Never")
     } else if call.bool("rm") {
-        call.usage_error("--rm should only be used for attached containers")
+        misuse(call, "--rm should only be used for attached containers", "")
     } else if !matches!(pull, "" | "Always" | "IfNotPresent" | "Never") {
-        call.usage_error(&format!("invalid image pull policy: {pull}"))
+        misuse(call, &format!("invalid image pull policy: {pull}"), ", valid values are: Always, IfNotPresent, Never")
     } else {
         return Ok(());
     })
+}
+
+/// Creates an error about flags. Newer releases add `advice` instead of pointing to `--help`.
+fn misuse(call: &Call, message: &str, advice: &str) -> CommandError {
+    if call.release.has(Fact::RunHasPlainerErrors) { CommandError::new(format!("{message}{advice}")) } else { call.usage_error(message) }
+}
+
+/// Returns the first word of some errors of `run` and `set resources`.
+pub(super) fn invalid(call: &Call) -> &'static str {
+    if call.release.has(Fact::RunHasPlainerErrors) { "invalid" } else { "Invalid" }
 }
 
 /// The words after the name become the container's `args`, or its `command` with `--command`.
@@ -92,6 +109,7 @@ fn container(call: &Call, name: &str) -> Result<Value, CommandError> {
     let variables = call.list("env").iter().map(|text| variable(text)).collect::<Result<_, _>>()?;
     let port = Some(call.text("port")).filter(|port| !port.is_empty()).map(|port| match port.parse::<i64>() {
         Ok(number) => Ok(Value::map([("containerPort", Value::from(number as i32))])),
+        Err(_) if call.release.has(Fact::RunHasPlainerErrors) => Err(CommandError::new("--port must be a number")),
         Err(_) => Err(CommandError::new(format!("strconv.Atoi: parsing {}: invalid syntax", quote(port)))),
     });
     let lists: [(&str, Vec<Value>); 3] =

@@ -10,6 +10,7 @@ use crate::outcome::{Outcome, WaitingCommand};
 use crate::output::print_result;
 use crate::record::patch_record;
 use rollscope_api::go_text::quote;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::{PatchOptions, PatchType, Subresource};
 use rollscope_cluster::object::Resource;
@@ -46,8 +47,13 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     if found.infos.len() > 1 && !call.text("resource-version").is_empty() {
         return Err(CommandError::new("cannot use --resource-version with multiple resources"));
     }
-    if found.infos.is_empty() && errors.is_empty() {
-        return Err(CommandError::new("no objects passed to scale"));
+    if found.infos.is_empty() {
+        const NOTHING: &str = "no objects passed to scale";
+        return Err(match CommandError::aggregate(errors) {
+            Err(error) if call.release.has(Fact::ScaleReportsNotFound) => error,
+            Err(error) if call.release.has(Fact::ScaleSaysWhatIsMissing) => error.wrap(&format!("{NOTHING} ")),
+            other => CommandError { hint: other.err().and_then(|error| error.hint), ..CommandError::new(NOTHING) },
+        });
     }
     ScaleWait { call: call.clone(), queue: found.infos.into(), wait: None, errors }.scale_next(context)
 }
@@ -118,7 +124,9 @@ impl ScaleWait {
         if DryRun::from_call(&self.call)? == DryRun::None {
             patch_record(context, &self.call, info)?;
         }
-        object.entry("spec").set("replicas", Value::from(self.call.int_or("replicas", -1)));
+        if self.call.release.has(Fact::ScaleShowsNewSize) {
+            object.entry("spec").set("replicas", Value::from(self.call.int_or("replicas", -1)));
+        }
         print_result(context, &self.call, info.resource, &object, "scaled")
     }
 }

@@ -134,7 +134,7 @@ fn send(context: &mut Context<'_>, call: &Call, info: &Info, taints: Vec<Value>,
         _ => after.entry("spec").set("taints", Value::from(taints)),
     }
     let dry_run = DryRun::from_call(call)?;
-    let object = match update::difference(&info.object, &after, info.resource)? {
+    let object = match update::difference(&info.object, &after)? {
         Some(patch) if dry_run != DryRun::Client => update::patch(context, info, PatchType::Strategic, &patch, dry_run == DryRun::Server)?,
         _ => after,
     };

@@ -12,6 +12,7 @@ use rollscope_api::errors::ApiError;
 use rollscope_api::go_format;
 use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_cluster::metrics::PodMetrics;
 use rollscope_cluster::object::{Kind, Object, Resource};
 use rollscope_cluster::time::SimTime;
@@ -125,7 +126,8 @@ pub(crate) fn nodes(context: &mut Context<'_>, call: &Call) -> Result<Outcome, C
     let usage = |node: &Node| node.is_ready().then(|| used.get(node.metadata.name.as_str()).copied().unwrap_or_default());
     let mut nodes: Vec<&Node> = selected.iter().filter_map(Node::of).map(|node| &**node).collect();
     nodes.sort_by_key(|node| usage(node).map_or(1, |usage| usage.rank(call)));
-    let header = ["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"].map(String::from).to_vec();
+    let [cpu, memory] = if call.release.has(Fact::TopHasParentheses) { ["CPU(%)", "MEMORY(%)"] } else { ["CPU%", "MEMORY%"] };
+    let header = ["NAME", "CPU(cores)", cpu, "MEMORY(bytes)", memory].map(String::from).to_vec();
     let rows: Vec<_> = std::iter::once(header).chain(nodes.into_iter().map(|node| node_row(node, usage(node)))).collect();
     print(context, call, &rows)
 }
@@ -157,6 +159,9 @@ fn select(context: &Context<'_>, call: &Call, resource: Resource, (usage, select
     let filter = Filter::new(call, resource)?;
     if !context.cluster.metrics().are_served() {
         return Err(CommandError::new("Metrics API not available").hint("metrics are taken only where there is an autoscaler or a load"));
+    }
+    if !call.release.has(Fact::TopSelectsPodsByField) {
+        filter.check_only_metadata()?;
     }
     let mut objects = context.cluster.api_list(resource, (!call.bool("all-namespaces")).then(|| call.namespace()));
     objects.retain(|object| call.args.iter().all(|name| *name == object.metadata().name) && filter.matches(resource, object));

@@ -11,6 +11,7 @@ use crate::outcome::{Outcome, WaitingCommand};
 use crate::output::print_result;
 use rollscope_api::errors::ApiError;
 use rollscope_api::go_text::quote;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::store::{Change, key};
 use rollscope_cluster::object::{Object, Resource};
@@ -55,10 +56,13 @@ pub(crate) struct ConditionWait {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
-    if !call.has("for") {
-        return Err(CommandError::new("unrecognized condition: []").hint("kubectl wait --for=condition=Available deployment/NAME"));
+    let (given, takes_several) = (call.list("for"), call.release.has(Fact::WaitTakesSeveralConditions));
+    if given.is_empty() {
+        let error = CommandError::new(format!("unrecognized condition: {}", if takes_several { "[]" } else { "\"\"" }));
+        return Err(error.hint("kubectl wait --for=condition=Available deployment/NAME"));
     }
-    let conditions: Vec<Condition> = call.list("for").iter().map(|condition| parse_condition(condition)).collect::<Result<_, _>>()?;
+    let counted = if takes_several { given } else { &given[given.len() - 1..] };
+    let conditions: Vec<Condition> = counted.iter().map(|condition| parse_condition(condition)).collect::<Result<_, _>>()?;
     let timeout = match call.duration("timeout") {
         Some((_, true)) => ONE_WEEK,
         Some((timeout, false)) => timeout,

@@ -22,6 +22,7 @@ pub(crate) use services::{LISTED, port_suffixes};
 pub(crate) use stored::node_roles;
 
 use crate::fields::{age, name};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
@@ -47,8 +48,9 @@ const fn wide(name: &'static str) -> Column {
 const NAME: Column = Column { name: "Name", wide: false, is_name: true };
 const NAME_AND_AGE: &[Column] = &[NAME, column("Age")];
 
-pub(crate) fn columns(resource: Resource) -> &'static [Column] {
+pub(crate) fn columns(release: Release, resource: Resource) -> &'static [Column] {
     match resource {
+        Resource::Deployments if release.has(Fact::OldKubectlWords) => workloads::OLD_DEPLOYMENT_COLUMNS,
         Resource::Deployments => workloads::DEPLOYMENT_COLUMNS,
         Resource::ReplicaSets => workloads::REPLICA_SET_COLUMNS,
         Resource::Pods => workloads::POD_COLUMNS,
@@ -58,7 +60,8 @@ pub(crate) fn columns(resource: Resource) -> &'static [Column] {
         Resource::EndpointSlices => services::SLICE_COLUMNS,
         Resource::Endpoints => services::ENDPOINTS_COLUMNS,
         Resource::ConfigMaps => stored::CONFIG_MAP_COLUMNS,
-        Resource::ResourceQuotas => stored::QUOTA_COLUMNS,
+        Resource::ResourceQuotas if release.has(Fact::QuotaAgeIsLast) => stored::QUOTA_COLUMNS,
+        Resource::ResourceQuotas => stored::OLD_QUOTA_COLUMNS,
         Resource::HorizontalPodAutoscalers => autoscaler::COLUMNS,
         Resource::PodDisruptionBudgets => stored::BUDGET_COLUMNS,
         Resource::Namespaces => stored::NAMESPACE_COLUMNS,
@@ -72,18 +75,18 @@ pub(crate) fn columns(resource: Resource) -> &'static [Column] {
 }
 
 /// Returns the cells of an object's row, one for each column, including those of `-o wide`.
-pub(crate) fn row(resource: Resource, object: &Value, now: SimTime) -> Vec<String> {
+pub(crate) fn row(release: Release, resource: Resource, object: &Value, now: SimTime) -> Vec<String> {
     match resource {
-        Resource::Deployments => workloads::deployment(object, now),
+        Resource::Deployments => workloads::deployment(release, object, now),
         Resource::ReplicaSets => workloads::replica_set(object, now),
         Resource::Pods => workloads::pod(object, now),
-        Resource::Nodes => stored::node(object, now),
+        Resource::Nodes => stored::node(release, object, now),
         Resource::Events => stored::event(object, now),
         Resource::Services => services::service(object, now),
         Resource::EndpointSlices => services::slice(object, now),
         Resource::Endpoints => services::endpoints(object, now),
         Resource::ConfigMaps => stored::config_map(object, now),
-        Resource::ResourceQuotas => stored::resource_quota(object, now),
+        Resource::ResourceQuotas => stored::resource_quota(release, object, now),
         Resource::HorizontalPodAutoscalers => autoscaler::row(object, now),
         Resource::PodDisruptionBudgets => stored::budget(object, now),
         Resource::Namespaces => stored::namespace(object, now),

@@ -6,12 +6,14 @@ use super::{Column, columns, row};
 use crate::fields;
 use crate::flags::Call;
 use crate::tabwriter::TabWriter;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct TableOptions {
+    pub(crate) release: Release,
     pub(crate) wide: bool,
     pub(crate) no_headers: bool,
     /// Adds a first column with the namespace.
@@ -29,6 +31,7 @@ pub(crate) struct TableOptions {
 impl TableOptions {
     pub(crate) fn from_call(call: &Call) -> TableOptions {
         TableOptions {
+            release: call.release,
             wide: call.text("output") == "wide",
             no_headers: call.bool("no-headers"),
             with_kind: call.bool("show-kind"),
@@ -68,7 +71,7 @@ impl Table {
 
     fn visible_columns(&self) -> impl Iterator<Item = (usize, &'static Column)> {
         let wide = self.options.wide;
-        columns(self.resource).iter().enumerate().filter(move |(_, column)| wide || !column.wide)
+        columns(self.options.release, self.resource).iter().enumerate().filter(move |(_, column)| wide || !column.wide)
     }
 
     fn headers(&self) -> Vec<String> {
@@ -83,7 +86,7 @@ impl Table {
     }
 
     fn cells(&self, object: &Value, event: &str, now: SimTime) -> Vec<String> {
-        let row = row(self.resource, object, now);
+        let row = row(self.options.release, self.resource, object, now);
         let mut cells: Vec<String> = Vec::new();
         cells.extend(self.options.with_event.then(|| format!("{event:<8}")));
         cells.extend(self.options.with_namespace.then(|| fields::namespace(object).to_string()));

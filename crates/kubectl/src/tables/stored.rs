@@ -3,6 +3,7 @@
 use super::{Column, NAME, column, wide};
 use crate::event_times::EventTimes;
 use crate::fields::{age, flag, items, members, name, number, plain, since_exact, text};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::time::SimTime;
 
@@ -32,13 +33,14 @@ pub(super) const EVENT_COLUMNS: &[Column] = &[
 ];
 pub(super) const CONFIG_MAP_COLUMNS: &[Column] = &[NAME, column("Data"), column("Age")];
 pub(super) const QUOTA_COLUMNS: &[Column] = &[NAME, column("Request"), column("Limit"), column("Age")];
+pub(super) const OLD_QUOTA_COLUMNS: &[Column] = &[NAME, column("Age"), column("Request"), column("Limit")];
 pub(super) const BUDGET_COLUMNS: &[Column] =
     &[NAME, column("Min Available"), column("Max Unavailable"), column("Allowed Disruptions"), column("Age")];
 pub(super) const NAMESPACE_COLUMNS: &[Column] = &[NAME, column("Status"), column("Age")];
 pub(super) const LEASE_COLUMNS: &[Column] = &[NAME, column("Holder"), column("Age")];
 
 /// Models `printNode`.
-pub(super) fn node(object: &Value, now: SimTime) -> Vec<String> {
+pub(super) fn node(release: Release, object: &Value, now: SimTime) -> Vec<String> {
     let ready = items(object, &["status", "conditions"]).iter().find(|c| text(c, &["type"]) == "Ready");
     let mut status = match ready.map(|c| text(c, &["status"])) {
         Some("True") => "Ready".to_string(),
@@ -54,7 +56,7 @@ pub(super) fn node(object: &Value, now: SimTime) -> Vec<String> {
     };
     let mut kernel = info("kernelVersion", "<unknown>");
     let architecture = info("architecture", "");
-    if !architecture.is_empty() {
+    if !architecture.is_empty() && release.has(Fact::NodesShowArchitecture) {
         kernel.push_str(&format!(" ({architecture})"));
     }
     let address = |kind: &str| {
@@ -120,14 +122,16 @@ pub(super) fn config_map(object: &Value, now: SimTime) -> Vec<String> {
 }
 
 /// Models `printResourceQuota`.
-pub(super) fn resource_quota(object: &Value, now: SimTime) -> Vec<String> {
+pub(super) fn resource_quota(release: Release, object: &Value, now: SimTime) -> Vec<String> {
     let (mut requests, mut limits) = (Vec::new(), Vec::new());
     for (resource, hard) in members(object, &["status", "hard"]) {
         let used = object.at_path(&["status", "used", resource]).map_or_else(|| "0".into(), plain);
         let cell = format!("{resource}: {used}/{}", plain(hard));
         if resource.starts_with("limits.") { limits.push(cell) } else { requests.push(cell) }
     }
-    vec![name(object).to_string(), requests.join(", "), limits.join(", "), age(object, now)]
+    let mut cells = vec![name(object).to_string(), requests.join(", "), limits.join(", ")];
+    cells.insert(if release.has(Fact::QuotaAgeIsLast) { 3 } else { 1 }, age(object, now));
+    cells
 }
 
 /// Returns the cells that `printPodDisruptionBudget` prints.

@@ -3,12 +3,24 @@
 use super::{Column, NAME, PodColumns, column, wide};
 use crate::fields::{age, items, name, number, since_exact, text};
 use rollscope_api::labels::{format_label_selector, label_selector_as_selector};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::time::SimTime;
 
 pub(super) const DEPLOYMENT_COLUMNS: &[Column] = &[
     NAME,
     column("Ready"),
+    column("Up-to-date"),
+    column("Available"),
+    column("Age"),
+    wide("Containers"),
+    wide("Images"),
+    wide("Selector"),
+];
+pub(super) const OLD_DEPLOYMENT_COLUMNS: &[Column] = &[
+    NAME,
+    column("Desired"),
+    column("Current"),
     column("Up-to-date"),
     column("Available"),
     column("Age"),
@@ -31,20 +43,24 @@ pub(super) const POD_COLUMNS: &[Column] = &[
 ];
 
 /// Models `printDeployment`.
-pub(super) fn deployment(object: &Value, now: SimTime) -> Vec<String> {
+pub(super) fn deployment(release: Release, object: &Value, now: SimTime) -> Vec<String> {
     let status = |key: &str| number(object, &["status", key]);
     let (containers, images) = container_cells(object);
     let selector = label_selector_as_selector(object.at_path(&["spec", "selector"]));
-    vec![
-        name(object).to_string(),
-        format!("{}/{}", status("readyReplicas"), number(object, &["spec", "replicas"])),
+    let desired = number(object, &["spec", "replicas"]);
+    let sizes = match release.has(Fact::OldKubectlWords) {
+        true => vec![desired.to_string(), status("replicas").to_string()],
+        false => vec![format!("{}/{desired}", status("readyReplicas"))],
+    };
+    let others = vec![
         status("updatedReplicas").to_string(),
         status("availableReplicas").to_string(),
         age(object, now),
         containers,
         images,
         selector.map_or_else(|_| "<invalid>".into(), |selector| selector.to_string()),
-    ]
+    ];
+    [vec![name(object).to_string()], sizes, others].concat()
 }
 
 /// Models `printReplicaSet`.

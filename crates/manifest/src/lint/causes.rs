@@ -4,12 +4,13 @@ use super::report::{Finding, LintReport, Severity};
 use super::{LintOptions, linter};
 use crate::slips::{self, Slip};
 use rollscope_api::hint::Hint;
+use rollscope_api::release::Release;
 use rollscope_words::key;
 
 /// Moves the first error to its cause, and adds warnings about other slips.
-pub(super) fn add_slips(report: &mut LintReport, text: &str, options: &LintOptions<'_>) {
+pub(super) fn add_slips(release: Release, report: &mut LintReport, text: &str, options: &LintOptions<'_>) {
     let Some(repair) = slips::repair(text).filter(|_| !report.meets_limit) else { return };
-    let is_cause = !errors(report).is_empty() && errors(report) != errors(&linter::check(&repair.text, options).0);
+    let is_cause = !errors(report).is_empty() && errors(report) != errors(&linter::check(release, &repair.text, options).0);
     let mut slips = repair.slips.into_iter().filter(|slip| is_cause || slip.warning.is_some());
     if let Some(error) = report.findings.iter_mut().find(|finding| is_cause && finding.severity == Severity::Error)
         && let Some(slip) = slips.next()

@@ -3,6 +3,7 @@
 use rollscope_api::decode::type_meta;
 use rollscope_api::errors::{ErrorType, FieldError};
 use rollscope_api::hint::{Hint, did_you_mean};
+use rollscope_api::release::Release;
 use rollscope_api::schema::{self, Struct};
 use rollscope_api::value::Value;
 use rollscope_kubectl::kinds;
@@ -10,13 +11,20 @@ use rollscope_words::key;
 use std::collections::VecDeque;
 
 /// Suggests how to fix an object that the server cannot decode.
-pub(super) fn decoding(object: &Value, error: &FieldError) -> Option<Hint> {
+pub(super) fn decoding(release: Release, object: &Value, error: &FieldError) -> Option<Hint> {
     match error.kind {
         ErrorType::TypeInvalid if error.field == "kind" => Some(Hint::new("write `kind: {}`", &[&kinds::canonical_kind(object)])),
         ErrorType::TypeInvalid => wrong_type(&error.detail),
         _ => {
             let (kind, api_version) = type_meta(object);
-            unknown_field(api_version, kind, &error.field)
+            let in_other_releases = schema::root(api_version, kind).and_then(|root| {
+                let (parent, name) = error.field.rsplit_once('.')?;
+                struct_at(root, parent)?.member(name)
+            });
+            match in_other_releases {
+                Some(_) => Some(Hint::new("Kubernetes {} does not have this field", &[&release])),
+                None => unknown_field(api_version, kind, &error.field),
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Runs the real `kubectl apply` in a separate cluster whose clock does not advance.
 
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
 use rollscope_cluster::object::Resource;
@@ -16,14 +17,18 @@ pub struct Printed {
 
 /// Creates a cluster that has `default`, `kube-system` and these namespaces.
 pub fn cluster(namespaces: &BTreeSet<String>) -> Cluster {
-    let mut cluster = Cluster::new(&ClusterConfig::default());
+    cluster_in(Release::default(), namespaces)
+}
+
+fn cluster_in(release: Release, namespaces: &BTreeSet<String>) -> Cluster {
+    let mut cluster = Cluster::new(&ClusterConfig { release, ..ClusterConfig::default() });
     namespaces.iter().for_each(|name| create_namespace(&mut cluster, name));
     cluster
 }
 
 /// Runs `kubectl apply -f -` in a new cluster, after applying the manifest `before`.
-pub(super) fn apply(before: Option<&str>, stdin: &str, namespaces: &BTreeSet<String>) -> Printed {
-    let mut cluster = cluster(namespaces);
+pub(super) fn apply(release: Release, before: Option<&str>, stdin: &str, namespaces: &BTreeSet<String>) -> Printed {
+    let mut cluster = cluster_in(release, namespaces);
     if let Some(before) = before {
         run(&mut cluster, before);
     }

@@ -10,6 +10,7 @@ use rollscope_api::decode::{self, type_meta};
 use rollscope_api::errors::{ApiError, ErrorType, Reason};
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::Hint;
+use rollscope_api::release::Release;
 use rollscope_api::value::{Data, Position, Value};
 use rollscope_api::yaml::{self, Document, SyntaxError};
 use rollscope_api::{client_validation, defaults, names, validation};
@@ -23,8 +24,9 @@ use std::collections::BTreeSet;
 const MAX_FINDINGS: usize = 1_000;
 
 /// Checks a manifest. Also returns the namespaces that the cluster has.
-pub(super) fn check(text: &str, options: &LintOptions<'_>) -> (LintReport, BTreeSet<String>) {
-    let mut linter = Linter { server: Server::new(options.namespaces.as_deref()), report: LintReport::default(), counts: [0; 3] };
+pub(super) fn check(release: Release, text: &str, options: &LintOptions<'_>) -> (LintReport, BTreeSet<String>) {
+    let mut linter =
+        Linter { release, server: Server::new(release, options.namespaces.as_deref()), report: LintReport::default(), counts: [0; 3] };
     linter.store_old_manifest(options.update_from.unwrap_or_default());
     linter.check_text(text);
     linter.report.findings.sort_by_key(|finding| finding.at);
@@ -33,6 +35,7 @@ pub(super) fn check(text: &str, options: &LintOptions<'_>) -> (LintReport, BTree
 }
 
 struct Linter {
+    release: Release,
     server: Server,
     report: LintReport,
     /// The number of findings of each severity.
@@ -41,7 +44,7 @@ struct Linter {
 
 impl Linter {
     fn store_old_manifest(&mut self, text: &str) {
-        for document in yaml::parse_documents(text) {
+        for document in yaml::parse_documents_in(self.release, text) {
             let stored = match document {
                 Ok(document) => objects_of(&document.value).iter().try_for_each(|object| self.store(object)),
                 Err(error) => Err(error.message),
@@ -53,7 +56,7 @@ impl Linter {
     }
 
     fn store(&mut self, object: &Value) -> Result<(), String> {
-        let Some(resource) = Resource::of_kind(kinds::canonical_kind(object)) else { return Ok(()) };
+        let Some(resource) = Resource::of_kind(kinds::canonical_kind_in(self.release, object)) else { return Ok(()) };
         let mut object = object.clone();
         decode::drop_null_members(&mut object);
         self.server.store(resource, &object).map_err(|error| error.message)
@@ -61,7 +64,7 @@ impl Linter {
 
     /// Checks the documents up to the first one that kubectl cannot read.
     fn check_text(&mut self, text: &str) {
-        let documents = yaml::parse_documents(text);
+        let documents = yaml::parse_documents_in(self.release, text);
         if documents.is_empty() {
             self.refuse(Stage::Kubectl, "no objects passed to apply".to_string(), Position::NONE, None);
         }
@@ -126,7 +129,7 @@ impl Linter {
             self.add(Severity::Warning, message, duplicate.position, None);
         }
         let value = &document.value;
-        let errors = client_validation::validate(value);
+        let errors = client_validation::validate_in(self.release, value);
         for error in &errors {
             self.refuse_unread(error.message.clone(), error.position, hints::client_error(&error.message, value));
         }
@@ -142,7 +145,7 @@ impl Linter {
     }
 
     fn check_object(&mut self, object: &Value, is_in_list: bool) {
-        if let Some(note) = not_modelled::kind_left_out(object) {
+        if let Some(note) = not_modelled::kind_left_out_in(self.release, object) {
             return self.add_note(note);
         }
         // kubectl does not decode the metadata of a List's items.
@@ -150,7 +153,7 @@ impl Linter {
             let hint = hints::wrong_type(&error.message);
             return self.refuse_unread(format!("unable to decode \"STDIN\": {}", error.message), error.position, hint);
         }
-        let Some(resource) = Resource::of_kind(kinds::canonical_kind(object)) else { return self.refuse_kind(object) };
+        let Some(resource) = Resource::of_kind(kinds::canonical_kind_in(self.release, object)) else { return self.refuse_kind(object) };
         if let Some(at) = live::first_live_field(object) {
             let message = key("this was read from a live cluster: the server sets these fields itself").to_string();
             self.add(Severity::Note, message, at, Some(Hint::new("strip what the server sets", &[])));
@@ -243,7 +246,7 @@ impl Linter {
                 ErrorType::TypeInvalid => drop(self.report.lenient.get_or_insert(error.message.clone())),
                 _ => self.report.strict.push(field.detail.clone()),
             }
-            self.refuse(Stage::Decoding, field.detail.clone(), field.position, hints::decoding(&sent, field));
+            self.refuse(Stage::Decoding, field.detail.clone(), field.position, hints::decoding(self.release, &sent, field));
         }
         for _ in 0..MAX_RETRIES {
             let wrong_value = error.field_errors.first().filter(|field| field.kind == ErrorType::TypeInvalid && field.field != "kind");
@@ -255,7 +258,7 @@ impl Linter {
                 _ => return,
             };
             for field in &error.field_errors {
-                self.add(Severity::Error, field.detail.clone(), field.position, hints::decoding(&sent, field));
+                self.add(Severity::Error, field.detail.clone(), field.position, hints::decoding(self.release, &sent, field));
             }
         }
     }

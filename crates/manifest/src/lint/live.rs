@@ -49,7 +49,7 @@ pub fn is_live(text: &str) -> bool {
 }
 
 /// Returns the documents of a text, or `None` if one of them cannot be parsed.
-fn documents(text: &str) -> Option<Vec<Value>> {
+pub(super) fn documents(text: &str) -> Option<Vec<Value>> {
     yaml::parse_documents(text).into_iter().map(|document| document.ok().map(|document| document.value)).collect()
 }
 

@@ -12,6 +12,7 @@ mod limits;
 mod linter;
 mod live;
 mod objects;
+mod old_versions;
 mod order;
 mod report;
 mod server;
@@ -21,10 +22,14 @@ pub use causes::find_slip;
 pub use limits::{Limit, limits};
 pub(crate) use live::SERVER_FIELDS;
 pub use live::{is_live, strip_live};
-pub use objects::{Defaulted, default_objects, dump_template, dump_template_in, hash_template, hash_template_in, without_defaults};
+pub use objects::{
+    Defaulted, default_objects, default_objects_in, dump_template, dump_template_in, hash_template, hash_template_in, without_defaults,
+};
+pub use old_versions::{Conversion, OldManifest, convert_to_apps_v1, find_old_manifest};
 pub use report::{Finding, LintReport, Severity, Stage, UpdateOutcome};
 
 use rollscope_api::decode::type_meta;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use std::collections::BTreeSet;
 
@@ -37,12 +42,17 @@ pub struct LintOptions<'a> {
     pub update_from: Option<&'a str>,
 }
 
+/// Checks a manifest for Kubernetes 1.36.
 pub fn lint(text: &str, options: &LintOptions<'_>) -> LintReport {
-    let (mut report, namespaces) = linter::check(text, options);
-    causes::add_slips(&mut report, text, options);
-    let server = yaml_request::answer(text);
+    lint_in(Release::default(), text, options)
+}
+
+pub fn lint_in(release: Release, text: &str, options: &LintOptions<'_>) -> LintReport {
+    let (mut report, namespaces) = linter::check(release, text, options);
+    causes::add_slips(release, &mut report, text, options);
+    let server = yaml_request::answer(release, text);
     (report.yaml_strict, report.yaml_error) = (server.strict, server.error);
-    let printed = kubectl::apply(options.update_from, text, &namespaces);
+    let printed = kubectl::apply(release, options.update_from, text, &namespaces);
     // The real kubectl does not print notes about kinds that Rollscope leaves out.
     let notes: BTreeSet<String> = report.not_modelled.iter().filter_map(|note| note.printed()).collect();
     let is_note = |line: &&str| notes.contains(line.trim_end());
@@ -54,8 +64,12 @@ pub fn lint(text: &str, options: &LintOptions<'_>) -> LintReport {
 /// Finds the same problems as [`lint`], but does not run kubectl: the report lacks its output. Fast enough to check a text while the
 /// user types.
 pub fn find_problems(text: &str, options: &LintOptions<'_>) -> LintReport {
-    let (mut report, _) = linter::check(text, options);
-    causes::add_slips(&mut report, text, options);
+    find_problems_in(Release::default(), text, options)
+}
+
+pub fn find_problems_in(release: Release, text: &str, options: &LintOptions<'_>) -> LintReport {
+    let (mut report, _) = linter::check(release, text, options);
+    causes::add_slips(release, &mut report, text, options);
     report
 }
 

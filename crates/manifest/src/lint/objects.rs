@@ -3,7 +3,7 @@
 //! Does not ask the API server: API versions that it no longer serves still have defaults here.
 
 use super::objects_of;
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_api::{decode, defaults, disabled_fields, pod_template_hash, schema, warnings, yaml};
 use rollscope_cluster::object::Resource;
@@ -23,11 +23,16 @@ pub struct Defaulted {
 ///
 /// Skips the kinds that `without_defaults` names, unless there are no others.
 pub fn default_objects(text: &str) -> Result<Vec<Defaulted>, String> {
-    let objects = objects(text, &has_defaults)?;
+    default_objects_in(Release::default(), text)
+}
+
+/// Like [`default_objects`], for a release other than 1.36.
+pub fn default_objects_in(release: Release, text: &str) -> Result<Vec<Defaulted>, String> {
+    let objects = objects(release, text, &has_defaults)?;
     if objects.is_empty() {
         return Err("no objects in it".to_string());
     }
-    Ok(objects.into_iter().map(as_returned).collect())
+    Ok(objects.into_iter().map(|object| as_returned(release, object)).collect())
 }
 
 /// Returns the kinds in a text whose defaults are not known here.
@@ -49,7 +54,7 @@ pub fn hash_template(text: &str, collision_count: Option<i32>) -> Result<String,
 }
 
 pub fn hash_template_in(release: Release, text: &str, collision_count: Option<i32>) -> Result<String, String> {
-    Ok(pod_template_hash::compute_hash_in(release, &template(text)?, collision_count))
+    Ok(pod_template_hash::compute_hash_in(release, &template(release, text)?, collision_count))
 }
 
 /// Returns the text that `hash_template` hashes.
@@ -58,60 +63,57 @@ pub fn dump_template(text: &str) -> Result<String, String> {
 }
 
 pub fn dump_template_in(release: Release, text: &str) -> Result<String, String> {
-    Ok(pod_template_hash::dump_in(release, &template(text)?))
+    Ok(pod_template_hash::dump_in(release, &template(release, text)?))
 }
 
-fn template(text: &str) -> Result<Value, String> {
+fn template(release: Release, text: &str) -> Result<Value, String> {
     let has_template = |object: &Value| has_defaults(object) && object.at_path(&["spec", "template"]).is_some();
-    let found = objects(text, &has_template)?.into_iter().find_map(|object| object.at_path(&["spec", "template"]).cloned());
+    let found = objects(release, text, &has_template)?.into_iter().find_map(|object| object.at_path(&["spec", "template"]).cloned());
     found.ok_or_else(|| "no object in it has a template".to_string())
 }
 
 /// Decodes and defaults the wanted objects of a text. If there is none, the errors of the others say why.
-fn objects(text: &str, is_wanted: &dyn Fn(&Value) -> bool) -> Result<Vec<Value>, String> {
-    let documents = yaml::parse_documents(text).into_iter().map(|document| document.map(|document| document.value));
+fn objects(release: Release, text: &str, is_wanted: &dyn Fn(&Value) -> bool) -> Result<Vec<Value>, String> {
+    let documents = yaml::parse_documents_in(release, text).into_iter().map(|document| document.map(|document| document.value));
     let documents: Vec<Value> = documents.collect::<Result<_, _>>().map_err(|error| error.message)?;
     let all = || documents.iter().flat_map(objects_of);
     let has_wanted = all().any(is_wanted);
-    all().filter(|object| !has_wanted || is_wanted(object)).map(decode_and_default).collect()
+    all().filter(|object| !has_wanted || is_wanted(object)).map(|object| decode_and_default(release, object)).collect()
 }
 
-fn decode_and_default(value: &Value) -> Result<Value, String> {
+fn decode_and_default(release: Release, value: &Value) -> Result<Value, String> {
     let (kind, api_version) = decode::type_meta(value);
     if schema::root(api_version, kind).is_none() {
         return Err(format!("there is no defaulting of kind {kind:?} in version {api_version:?} here"));
     }
     let mut value = value.clone();
     decode::drop_null_members(&mut value);
-    let decoded = decode::decode(&value).map_err(|error| error.message)?;
+    let decoded = decode::decode_in(release, &value).map_err(|error| error.message)?;
     if let Some(message) = decoded.strict_message() {
         return Err(message);
     }
     let mut object = decoded.value;
     let has_namespace = object.at_path(&["metadata", "namespace"]).is_some();
     defaults::apply(&mut object);
-    if decoded.api_version == "extensions/v1beta1" {
-        // No server stores this version any more, so none adds a namespace or drops disabled fields.
+    if decoded.api_version == "extensions/v1beta1" && !release.has(Fact::BetaApis) {
+        // The server no longer stores this version, so it neither adds a namespace nor drops disabled fields.
         object.entry("metadata").as_map_mut().filter(|_| !has_namespace).map(|members| members.remove("namespace"));
     } else {
-        disabled_fields::drop_from(&mut object);
+        disabled_fields::drop_in(release, &mut object);
     }
     Ok(object)
 }
 
-fn as_returned(mut object: Value) -> Defaulted {
+fn as_returned(release: Release, mut object: Value) -> Defaulted {
     let (kind, api_version) = decode::type_meta(&object);
     let is_oldest = api_version == "extensions/v1beta1";
     let converts = matches!(api_version, "apps/v1beta1" | "apps/v1beta2");
-    let warnings = match kind {
-        "Pod" => warnings::pod(&object),
-        "Service" => warnings::service(&object),
-        "HorizontalPodAutoscaler" | "PodDisruptionBudget" => Vec::new(),
-        // There are no warnings for this version any more.
-        _ if is_oldest => Vec::new(),
-        _ => warnings::deployment(&object),
-    };
+    // There are no warnings for the oldest version.
+    let warnings = if is_oldest { Vec::new() } else { warnings::new_object_in(release, kind, &object) };
     defaults::wipe_object_meta_system_fields(&mut object);
+    if !release.has(Fact::NoNullTimestamps) && object.at_path(&["spec", "template"]).is_some() {
+        object.entry("spec").entry("template").entry("metadata").entry("creationTimestamp");
+    }
     if converts {
         object.set("apiVersion", Value::from("apps/v1"));
     }

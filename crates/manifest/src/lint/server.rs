@@ -7,6 +7,7 @@ use super::kubectl::create_namespace;
 use super::report::UpdateOutcome;
 use rollscope_api::defaults;
 use rollscope_api::errors::{ApiError, Reason};
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::Served;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
@@ -17,6 +18,8 @@ pub(super) struct Server {
     /// Holds the objects of the old manifest.
     cluster: Cluster,
     has_every_namespace: bool,
+    /// The namespaces and names of the old objects whose selector is a default. `kubectl apply` leaves such a selector as it is.
+    defaulted_selectors: Vec<(String, String)>,
     pub(super) namespaces: BTreeSet<String>,
 }
 
@@ -28,9 +31,10 @@ pub(super) struct Answer {
 
 impl Server {
     /// Creates a server with the given namespaces. With `None`, every namespace with a valid name exists.
-    pub(super) fn new(namespaces: Option<&[String]>) -> Server {
+    pub(super) fn new(release: Release, namespaces: Option<&[String]>) -> Server {
         Server {
-            cluster: Cluster::new(&ClusterConfig { nodes: 0, ..ClusterConfig::default() }),
+            cluster: Cluster::new(&ClusterConfig { release, nodes: 0, ..ClusterConfig::default() }),
+            defaulted_selectors: Vec::new(),
             has_every_namespace: namespaces.is_none(),
             namespaces: namespaces.unwrap_or_default().iter().cloned().collect(),
         }
@@ -44,7 +48,8 @@ impl Server {
         if resource == Resource::Pods {
             return Ok(());
         }
-        let (namespace, _) = location(resource, object);
+        let (namespace, name) = location(resource, object);
+        self.defaulted_selectors.extend(lacks_old_selector(object).then(|| (namespace.clone(), name)));
         create_namespace(&mut self.cluster, &namespace);
         let stored = self.cluster.api_create(resource, &namespace, object, false);
         self.namespaces.insert(namespace);
@@ -62,9 +67,13 @@ impl Server {
             create_namespace(&mut cluster, &namespace);
         }
         let old = cluster.api_get(resource, &namespace, &name).ok();
-        let served = match old {
+        let served = match &old {
             None => cluster.api_create(resource, &namespace, object, false),
-            Some(_) => {
+            Some(old) => {
+                let keeps_selector = lacks_old_selector(object) && self.defaulted_selectors.contains(&(namespace.clone(), name.clone()));
+                if let Some(selector) = old.at_path(&["spec", "selector"]).filter(|_| keeps_selector) {
+                    object.entry("spec").set("selector", selector.clone());
+                }
                 // The UID and version in the manifest belong to another object, so the server would report a conflict.
                 defaults::wipe_object_meta_system_fields(object);
                 object.entry("metadata").as_map_mut().and_then(|metadata| metadata.remove("resourceVersion"));
@@ -79,6 +88,10 @@ impl Server {
         let generation_after = served.as_ref().ok().and_then(|served| generation(&served.object));
         Answer { served, update: generation_before.map(|generation_before| UpdateOutcome { generation_before, generation_after }) }
     }
+}
+
+fn lacks_old_selector(object: &Value) -> bool {
+    rollscope_api::beta::version_of(object).is_some() && object.at_path(&["spec", "selector"]).is_none()
 }
 
 fn generation(object: &Value) -> Option<i64> {

@@ -5,6 +5,7 @@
 
 use rollscope_api::decode::{self, type_meta};
 use rollscope_api::json::json_type;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_api::yaml::{self, Document};
 use rollscope_kubectl::kinds;
@@ -19,17 +20,15 @@ pub(super) struct YamlAnswer {
 
 const KIND: &str = "Deployment";
 const API_VERSION: &str = "apps/v1";
-/// API versions whose Deployments the server can still decode, but no longer accepts.
-const OLD_VERSIONS: [&str; 3] = ["apps/v1beta1", "apps/v1beta2", "extensions/v1beta1"];
 
 /// Reads only the first document. An empty one is an empty Deployment.
-pub(super) fn answer(text: &str) -> YamlAnswer {
+pub(super) fn answer(release: Release, text: &str) -> YamlAnswer {
     match yaml::parse_first(text) {
         Ok(document) if document.value.is_null() => YamlAnswer::default(),
         Err(error) => unrecognized(text, error.yaml_message()),
         Ok(document) => match type_error(&document.value) {
             Some(message) => unrecognized(text, &message),
-            None => decoded(&document),
+            None => decoded(release, &document),
         },
     }
 }
@@ -67,7 +66,7 @@ fn type_error(value: &Value) -> Option<String> {
 }
 
 /// Decodes the object. A missing kind or API version defaults to that of the URL.
-fn decoded(document: &Document) -> YamlAnswer {
+fn decoded(release: Release, document: &Document) -> YamlAnswer {
     let mut value = document.value.clone();
     for (key, default) in [("apiVersion", API_VERSION), ("kind", KIND)] {
         if value.get(key).and_then(Value::as_str).is_none_or(str::is_empty) {
@@ -76,7 +75,8 @@ fn decoded(document: &Document) -> YamlAnswer {
     }
     let refuse = |message: &str| Some(decode::cannot_be_handled(&value, KIND, message));
     let (kind, api_version) = type_meta(&value);
-    let is_old = kind == KIND && OLD_VERSIONS.contains(&api_version);
+    // The server can decode the beta versions, but does not accept them at this URL.
+    let is_old = kind == KIND && rollscope_api::beta::VERSIONS.contains(&api_version);
     let is_list = (api_version, kind) == ("v1", "List");
     if !kinds::is_served(api_version, kind) && !is_old && !is_list {
         return YamlAnswer { strict: Vec::new(), error: refuse(&decode::no_kind_is_registered(&value)) };
@@ -86,7 +86,7 @@ fn decoded(document: &Document) -> YamlAnswer {
         let error = refuse(&format!("converting ({version}.{kind}) to (apps.{KIND}): unknown conversion"));
         return YamlAnswer { strict: Vec::new(), error };
     }
-    match decode::decode(&value) {
+    match decode::decode_in(release, &value) {
         Err(error) => YamlAnswer { strict: Vec::new(), error: refuse(&error.message) },
         Ok(decoded) => {
             let unknown = decoded.strict_errors.into_iter().map(|error| error.message);

@@ -99,6 +99,7 @@ impl Desk<'_> {
     /// Returns the files for a path, each with its own path and a delimiter.
     ///
     /// A tutorial's files can have any name, so each manifest stands for the editor's text until the user drops files with names.
+    /// The URL of a manifest counts as a path: nothing is fetched.
     fn find(&self, path: &str) -> Vec<(String, &str, &'static str)> {
         let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
         let is_folder = path != "-" && !name.trim_matches('.').contains('.');
@@ -125,7 +126,9 @@ fn missing_paths(line: &str, written: &Files) -> Vec<String> {
         let mut paths = if let Input::Files(paths) = &stage.input { paths.clone() } else { Vec::new() };
         if let Program::Kubectl(args) = &stage.program {
             let has_input = index > 0 || !matches!(stage.input, Input::Pipe);
-            paths.extend(manifest_paths(args).into_iter().filter(|path| !(is_url(path) || path == "-" && has_input)));
+            paths.extend(
+                manifest_paths(args).into_iter().filter(|path| !(is_url(path) && !is_manifest_path(path) || path == "-" && has_input)),
+            );
         }
         for path in paths {
             if known.manifests(&path).is_empty() {

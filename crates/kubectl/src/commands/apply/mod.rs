@@ -15,18 +15,20 @@ use crate::flags::{Call, Flag, FlagType, flag};
 use crate::manifests::first_document;
 use crate::outcome::Outcome;
 use crate::output::{Printer, print_result};
+use crate::record::record;
 use crate::update;
 use rollscope_api::decode::{cannot_be_handled, decode, drop_null_members};
 use rollscope_api::defaults::convert_to_v2;
 use rollscope_api::go_text;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::patch::strategic;
 use rollscope_cluster::apiserver::patch::strategies::PatchSchema;
 use rollscope_cluster::apiserver::request::{DeleteOptions, PatchType};
-use rollscope_cluster::object::Resource;
 
 pub(crate) const FLAGS: &[Flag] = &[
     flag("validate", FlagType::OptionalText("strict")),
+    flag("record", FlagType::OptionalText("true")),
     flag("overwrite", FlagType::Bool),
     flag("force", FlagType::Bool),
     flag("wait", FlagType::Bool),
@@ -67,12 +69,16 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
 }
 
 /// Models `applyOneObject`.
-fn apply_one_object(context: &mut Context<'_>, call: &Call, info: Info, dry_run: DryRun) -> Result<(), CommandError> {
+fn apply_one_object(context: &mut Context<'_>, call: &Call, mut info: Info, dry_run: DryRun) -> Result<(), CommandError> {
+    record(call, &mut info.object);
     let generate_name = fields::text(&info.object, &["metadata", "generateName"]);
     if info.name.is_empty() && !generate_name.is_empty() {
         return Err(CommandError::new(format!("from {generate_name}: cannot use generate name with apply")));
     }
-    match find::get(context, info.resource, &info.namespace, &info.name) {
+    match info.read(context) {
+        Ok(current) if dry_run == DryRun::Client && !call.release.has(Fact::ClientDryRunMerges) => {
+            print_result(context, call, info.resource, &current, "configured")
+        }
         Ok(current) => configure(context, call, &info, current, dry_run),
         Err(error) if error.is_not_found() => create(context, call, info, dry_run),
         Err(error) => {
@@ -85,7 +91,8 @@ fn apply_one_object(context: &mut Context<'_>, call: &Call, info: Info, dry_run:
 /// Models `Info.String`.
 fn describe(info: &Info) -> String {
     let (resource, name, namespace) = (info.resource.info(), go_text::quote(&info.name), go_text::quote(&info.namespace));
-    let version = format!("{}/{}", resource.group, resource.version);
+    let version =
+        rollscope_api::beta::version_of(&info.object).map_or_else(|| format!("{}/{}", resource.group, resource.version), str::to_string);
     let (resource, kind) = (format!("{version}, Resource={}", resource.plural), format!("{version}, Kind={}", resource.kind));
     format!("Resource: \"{resource}\", GroupVersionKind: \"{kind}\"\nName: {name}, Namespace: {namespace}")
 }
@@ -137,7 +144,7 @@ fn configure(context: &mut Context<'_>, call: &Call, info: &Info, current: Value
     let patch_error = |error: CommandError, patch: &str| {
         error.with_source(&format!("applying patch:\n{patch}\nto:\n{}\nfor:", describe(info)), &info.source)
     };
-    let patch = match Versions::new(&current, &modified).with_last_applied(&original).patch(schema_of(info.resource)) {
+    let patch = match Versions::new(&current, &modified).with_last_applied(&original).patch(schema_of(&current)) {
         Ok(patch) => patch,
         Err(reason) => {
             // kubectl tries three sources of the schema. All give the same error, and the first two attempts print it as a warning.
@@ -184,7 +191,7 @@ fn patch_creation_error(original: &str, modified: &Value, current: &Value, reaso
 
 fn send(context: &mut Context<'_>, info: &Info, current: &Value, patch: &Value, dry_run: DryRun) -> Result<Value, CommandError> {
     if dry_run == DryRun::Client {
-        return Ok(strategic::apply(current.clone(), patch, schema_of(info.resource)).map_err(rollscope_api::errors::ApiError::from)?);
+        return Ok(strategic::apply(current.clone(), patch, schema_of(current)).map_err(rollscope_api::errors::ApiError::from)?);
     }
     update::patch(context, info, PatchType::Strategic, patch, dry_run == DryRun::Server)
 }
@@ -207,7 +214,6 @@ fn recreate(context: &mut Context<'_>, info: &Info, modified: &Value, patch_erro
 }
 
 /// Returns the schema that says how lists are merged in a strategic merge patch.
-pub(crate) fn schema_of(resource: Resource) -> PatchSchema {
-    let info = resource.info();
-    PatchSchema::of_kind(&info.api_version(), info.kind)
+pub(crate) fn schema_of(object: &Value) -> PatchSchema {
+    PatchSchema::of_kind(object.text("apiVersion"), object.text("kind"))
 }

@@ -14,7 +14,8 @@ use crate::error::CommandError;
 use crate::find::{self, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::Outcome;
-use crate::output::print_result;
+use crate::output::{add_null_times_to_new, print_result};
+use crate::record::record;
 use rollscope_api::decode::drop_null_members;
 use rollscope_api::hint::Hint;
 use rollscope_api::quantity::Quantity;
@@ -59,6 +60,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     }
     for info in found.infos {
         let mut object = if call.bool("save-config") { with_last_applied(&info.object) } else { info.object.clone() };
+        record(call, &mut object);
         drop_null_members(&mut object);
         let result = match dry_run {
             DryRun::Client => Ok(object),
@@ -163,6 +165,7 @@ pub(super) fn create_or_print(
     error_prefix: &str,
 ) -> Result<Outcome, CommandError> {
     let namespaced = resource.info().namespaced;
+    add_null_times_to_new(call.release, &mut object);
     if call.has("namespace") && namespaced {
         object.entry("metadata").set("namespace", Value::from(call.namespace()));
     }

@@ -2,6 +2,7 @@
 
 use super::layout::{each, fill, join, lines, sorted_by, variant};
 use crate::fields::{NULL, at, flag, items, members, number, plain, text};
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 
 const CONTAINER: &str = "
@@ -47,7 +48,7 @@ const STATES: [(&str, &str); 3] = [
 ];
 
 const PROBE: &str = "{$action|unknown} delay={initialDelaySeconds|0}s timeout={timeoutSeconds|0}s period={periodSeconds|0}s \
-                     #success={successThreshold|0} #failure={failureThreshold|0}";
+                     {$success}={successThreshold|0} {$failure}={failureThreshold|0}";
 
 const PROBE_ACTIONS: [(&str, &str); 4] = [
     ("exec", "exec {$command}"),
@@ -69,15 +70,16 @@ const REFERENCES: [(&str, &str); 4] = [
 ];
 
 /// Describes a container of a Pod, or of a template if there is no Pod.
-pub(super) fn container(container: &Value, pod: Option<&Value>, indent: &str) -> String {
+pub(super) fn container(release: Release, container: &Value, pod: Option<&Value>, indent: &str) -> String {
     let pod = pod.unwrap_or(&NULL);
     let mut statuses = ["containerStatuses", "initContainerStatuses"].into_iter().flat_map(|key| items(pod, &["status", key]));
     let current = statuses.find(|status| status.get("name") == container.get("name"));
     let image = fill(current.map_or(IMAGE, |_| IMAGE_WITH_IDS), current.unwrap_or(&NULL), &[("image", text(container, &["image"]))]);
     let list = |key| items(container, &[key]);
-    let ports = |layout| join(list("ports").iter().map(|port| fill(layout, port, &[])), ", ");
+    let port_name = if release.has(Fact::DescribeNamesPorts) { "[ ({name})]" } else { "" };
+    let ports = |layout: &str| join(list("ports").iter().map(|port| fill(&[layout, port_name].concat(), port, &[])), ", ");
     let words = |key| lines(list(key).iter().flat_map(|word| text(word, &[]).split('\n')).map(|line| format!("      {line}")));
-    let probe_at = |key| container.get(key).map(probe).unwrap_or_default();
+    let probe_at = |key| container.get(key).map(|given| probe(release, given)).unwrap_or_default();
     let source = |source| variant(&SOURCES, source, &[("prefix", text(source, &["prefix"]))]);
     let mounts = lines(sorted_by(list("volumeMounts"), "{mountPath}").map(mount));
     // kubectl repeats the `<none>` of the mounts above the devices.
@@ -86,8 +88,8 @@ pub(super) fn container(container: &Value, pod: Option<&Value>, indent: &str) ->
         ("indent", indent),
         ("image", &image),
         ("s", if list("ports").len() > 1 { "s" } else { "" }),
-        ("ports", &ports("{containerPort|0}/{protocol}[ ({name})]")),
-        ("host_ports", &ports("{hostPort|0}/{protocol}[ ({name})]")),
+        ("ports", &ports("{containerPort|0}/{protocol}")),
+        ("host_ports", &ports("{hostPort|0}/{protocol}")),
         ("command", &words("command")),
         ("args", &words("args")),
         ("status", &current.map(status).unwrap_or_default()),
@@ -120,12 +122,14 @@ pub(super) fn resources(owner: &Value, indent: &str) -> String {
     }))
 }
 
-fn probe(probe: &Value) -> String {
+fn probe(release: Release, probe: &Value) -> String {
     let command = format!("[{}]", join(items(probe, &["exec", "command"]).iter().map(plain), " "));
     let scheme = text(probe, &["httpGet", "scheme"]).to_lowercase();
     let slash = if text(probe, &["httpGet", "path"]).starts_with(|c| c != '/') { "/" } else { "" };
     let action = variant(&PROBE_ACTIONS, probe, &[("command", &command), ("scheme", &scheme), ("slash", slash)]);
-    fill(PROBE, probe, &[("action", &action.unwrap_or_default())])
+    let [success, failure] =
+        if release.has(Fact::DescribeSpellsOutThresholds) { ["successThreshold", "failureThreshold"] } else { ["#success", "#failure"] };
+    fill(PROBE, probe, &[("action", &action.unwrap_or_default()), ("success", success), ("failure", failure)])
 }
 
 fn mount(mount: &Value) -> String {

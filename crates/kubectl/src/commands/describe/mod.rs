@@ -22,6 +22,7 @@ use crate::find::{self, Found, Info, Query};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::Outcome;
 use crate::tabwriter::TabWriter;
+use rollscope_api::release::Fact;
 use rollscope_cluster::object::Resource;
 
 pub(crate) const FLAGS: &[Flag] =
@@ -36,12 +37,12 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     let mut found = find::find(context, call, query)?;
     found.warn_of_deprecation(context);
     let mut errors = found.take_errors();
-    // By default, Events are shown only for a single object.
-    let with_events = if call.has("show-events") { call.bool("show-events") } else { errors.is_empty() && found.infos.len() <= 1 };
+    let is_single = errors.is_empty() && found.infos.len() <= 1;
+    let with_events = call.bool_or("show-events", is_single || !call.release.has(Fact::EventsOnlyForOneObject));
     if let ([error], [resource, prefix]) = (&errors[..], &call.args[..])
         && error.is_not_found()
     {
-        return describe_matching(context, call, error.clone(), resource, prefix);
+        return describe_matching(context, call, error.clone(), [resource, prefix], with_events);
     }
     let mut texts = Vec::new();
     for info in &found.infos {
@@ -63,14 +64,14 @@ fn describe_matching(
     context: &mut Context<'_>,
     call: &Call,
     not_found: CommandError,
-    resource: &str,
-    prefix: &str,
+    [resource, prefix]: [&str; 2],
+    with_events: bool,
 ) -> Result<Outcome, CommandError> {
     let args = [resource.to_string()];
     let query = Query { args: &args, type_means_all: true, single_type: true, ..Query::default() };
     let Found { infos, .. } = find::find(context, call, query)?;
     let matching = infos.iter().filter(|info| info.name.starts_with(prefix));
-    let texts: Vec<String> = matching.map(|info| describe(context, info, false)).collect::<Result<_, _>>()?;
+    let texts: Vec<String> = matching.map(|info| describe(context, info, with_events)).collect::<Result<_, _>>()?;
     texts.iter().for_each(|text| context.println(text));
     if texts.is_empty() { Err(not_found) } else { Ok(Outcome::Done) }
 }

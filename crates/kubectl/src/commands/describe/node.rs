@@ -7,6 +7,7 @@ use crate::fields::{age, at, items, members, name, namespace, plain, text};
 use crate::tables::node_roles;
 use rollscope_api::node::ResourceList;
 use rollscope_api::quantity::{Format, Quantity};
+use rollscope_api::release::Fact;
 use rollscope_api::time::Time;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::{Object, Resource};
@@ -41,6 +42,7 @@ System Info:
   Architecture:\t{status.nodeInfo.architecture}
   Container Runtime Version:\t{status.nodeInfo.containerRuntimeVersion}
   Kubelet Version:\t{status.nodeInfo.kubeletVersion}
+[  {$proxy}:\t]
 Non-terminated Pods:\t({$count} in total)
   Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge
   ---------\t----\t\t------------\t----------\t---------------\t-------------\t---
@@ -73,6 +75,7 @@ pub(super) fn node(context: &Context<'_>, node: &Value) -> String {
         ("addresses", &each("  {type}:\t{address}", items(node, &["status", "addresses"]))),
         ("capacity", &amounts("capacity")),
         ("allocatable", &amounts("allocatable")),
+        ("proxy", if context.cluster.release().has(Fact::DescribeOmitsKubeProxy) { "" } else { "Kube-Proxy Version" }),
         ("count", &pods.len().to_string()),
         ("pods", &lines(pods.iter().map(pod_row))),
         ("totals", &Usage::of(&pods).totals(&room)),

@@ -6,6 +6,7 @@ use super::volumes::volume;
 use super::workloads::controller;
 use crate::context::Context;
 use crate::fields::{NULL, at, items, members, plain, since, text, time};
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 
 const POD: &str = "
@@ -78,24 +79,24 @@ pub(super) fn pod(context: &Context<'_>, pod: &Value) -> String {
         ("conditions", &each("  {type} \t{status} ", conditions)),
         ("qos", &qos_class(pod)),
     ];
-    with_spec(pod, Some(parts))
+    with_spec(context.cluster.release(), pod, Some(parts))
 }
 
 /// Describes a Pod template without aligning its columns. The text ends with a line break.
-pub(crate) fn describe_pod_template(template: &Value) -> String {
-    with_spec(template, None)
+pub(crate) fn describe_pod_template(release: Release, template: &Value) -> String {
+    with_spec(release, template, None)
 }
 
 /// Adds the parts that Pods and templates have in common. `pod_parts` is `None` for a template.
-fn with_spec(object: &Value, pod_parts: Option<&[(&str, &str)]>) -> String {
+fn with_spec(release: Release, object: &Value, pod_parts: Option<&[(&str, &str)]>) -> String {
     let (layout, indent, next_constraint) = if pod_parts.is_some() { (POD, "  ", "\n\t") } else { (TEMPLATE, "   ", "\n  \t") };
     let list = |key| items(object, &["spec", key]);
-    let containers = |key| lines(list(key).iter().map(|item| container(item, pod_parts.and(Some(object)), indent)));
+    let containers = |key| lines(list(key).iter().map(|item| container(release, item, pod_parts.and(Some(object)), indent)));
     let constraints = sorted_by(list("topologySpreadConstraints"), "{topologyKey}").map(|constraint| fill(SPREAD, constraint, &[]));
     let parts: &[(&str, &str)] = &[
         ("init_containers", &containers("initContainers")),
         ("containers", &containers("containers")),
-        ("volumes", &lines(list("volumes").iter().map(|item| volume(item, indent)))),
+        ("volumes", &lines(list("volumes").iter().map(|item| volume(release, item, indent)))),
         ("tolerations", &join(sorted_by(list("tolerations"), "{key}").map(toleration), "\n\t")),
         ("spread", &join(constraints, next_constraint)),
     ];

@@ -3,9 +3,10 @@
 use super::layout::{each, fill, join, lines};
 use super::stored::with_header;
 use crate::context::Context;
-use crate::fields::{format_labels, items, name, namespace, plain};
+use crate::fields::{format_labels, items, name, namespace, plain, text};
 use crate::tables::{LISTED, port_suffixes};
 use rollscope_api::endpoint_slice::SERVICE_NAME_LABEL;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::{Object, Resource};
 
@@ -25,12 +26,12 @@ Session Affinity:\t{spec.sessionAffinity}
 [Internal Traffic Policy:\t{spec.internalTrafficPolicy}]
 [HealthCheck NodePort:\t{spec.healthCheckNodePort}]
 [LoadBalancer Source Ranges:\t{spec.loadBalancerSourceRanges}]
-[Traffic Distribution:\t{spec.trafficDistribution}]";
+[Traffic Distribution:\t{$distribution}]";
 
 const SERVICE_PORT: &str = "
 Port:\t{name|<unset>}\t{port}/{protocol}
 TargetPort:\t{targetPort}/{protocol}
-[AppProtocol:\t{appProtocol}]
+[AppProtocol:\t{$protocol}]
 [NodePort:\t{name|<unset>}\t{nodePort}/{protocol}]
 Endpoints:\t{$endpoints}";
 
@@ -56,20 +57,33 @@ pub(super) fn service(context: &Context<'_>, object: &Value) -> String {
     let is_own = |slice: &&Object| slice.metadata().labels.get(SERVICE_NAME_LABEL).is_some_and(|owner| owner == name(object));
     let slices = context.cluster.api_list(Resource::EndpointSlices, Some(namespace(object)));
     let slices: Vec<Value> = slices.iter().filter(is_own).map(Object::to_value).collect();
-    let port = |port: &Value| fill(SERVICE_PORT, port, &[("endpoints", &ready_endpoints(&slices, port.text("name")))]);
+    let release = context.cluster.release();
+    let port = |port: &Value| {
+        let protocol = if release.has(Fact::DescribeOmitsKubeProxy) { port.text("appProtocol") } else { "" };
+        fill(SERVICE_PORT, port, &[("endpoints", &ready_endpoints(release, &slices, port.text("name"))), ("protocol", protocol)])
+    };
+    let distribution = if release.has(Fact::DescribeNamesPorts) { text(object, &["spec", "trafficDistribution"]) } else { "" };
     let ports = lines(items(object, &["spec", "ports"]).iter().map(port));
-    with_header(SERVICE, object, &[("selector", &format_labels(object.at_path(&["spec", "selector"]))), ("ports", &ports)])
+    with_header(
+        SERVICE,
+        object,
+        &[("selector", &format_labels(object.at_path(&["spec", "selector"]))), ("ports", &ports), ("distribution", distribution)],
+    )
 }
 
 /// Lists the first ready endpoints of a port. Any endpoint after them, ready or not, adds the count of the other ready ones, which can
 /// read `+ 0 more...`. Gives the results of `formatEndpointSlices`.
-fn ready_endpoints(slices: &[Value], port_name: &str) -> String {
+fn ready_endpoints(release: Release, slices: &[Value], port_name: &str) -> String {
     let mut all = Vec::new();
     for slice in slices {
         for suffix in port_suffixes(slice, |port| port.text("name") == port_name) {
             all.extend(slice.list("endpoints").iter().map(|endpoint| {
                 let is_ready = endpoint.at_path(&["conditions", "ready"]).and_then(Value::as_bool) != Some(false);
-                endpoint.list("addresses").first().filter(|_| is_ready).map(|address| plain(address) + &suffix)
+                endpoint
+                    .list("addresses")
+                    .first()
+                    .filter(|_| is_ready || !release.has(Fact::DescribeListsReadyEndpoints))
+                    .map(|address| plain(address) + &suffix)
             }));
         }
     }

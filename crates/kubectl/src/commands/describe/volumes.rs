@@ -3,6 +3,7 @@
 use super::layout::{fill, join, lines, variant};
 use crate::fields::{at, items, members, plain, text};
 use crate::tables::storage_class;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 
 const SOURCES: [(&str, &str); 11] = [
@@ -48,7 +49,7 @@ const PROJECTIONS: [(&str, &str); 4] = [
     ("serviceAccountToken", "    TokenExpirationSeconds:\t{expirationSeconds}"),
 ];
 
-pub(super) fn volume(volume: &Value, indent: &str) -> String {
+pub(super) fn volume(release: Release, volume: &Value, indent: &str) -> String {
     let field = |item| fill("      {fieldRef.fieldPath}{resourceFieldRef.resource} -> {path}", item, &[]);
     let claim = at(volume, &["ephemeral", "volumeClaimTemplate"]);
     // In these lists, kubectl also indents the second column.
@@ -62,8 +63,19 @@ pub(super) fn volume(volume: &Value, indent: &str) -> String {
         ("class", storage_class(claim)),
         ("labels", &indented("{metadata.labels:labels|<none>}")),
         ("annotations", &indented("{metadata.annotations:annotations|<none>}")),
-        ("projections", &lines(items(volume, &["projected", "sources"]).iter().filter_map(|source| variant(&PROJECTIONS, source, &[])))),
+        ("projections", &lines(items(volume, &["projected", "sources"]).iter().filter_map(|source| projection(release, source)))),
     ];
     let source = variant(&SOURCES, volume, parts).map_or("  <unknown>".into(), |source| format!("    Type:\t{source}"));
     fill("{$indent}{name}:\n{$source}", volume, &[("indent", indent), ("source", &source)])
+}
+
+/// Older releases print the pointer to `optional`, not its value.
+fn projection(release: Release, source: &Value) -> Option<String> {
+    const POINTERS: [(&str, &str); 2] = [
+        ("secret", "    SecretName:\t{name}\n    SecretOptionalName:\t{$pointer}"),
+        ("configMap", "    ConfigMapName:\t{name}\n    ConfigMapOptional:\t{$pointer}"),
+    ];
+    let pointer = if POINTERS.iter().any(|(key, _)| source.at_path(&[key, "optional"]).is_some()) { "0xADDRESS" } else { "<nil>" };
+    let old = variant(&POINTERS, source, &[("pointer", pointer)]).filter(|_| !release.has(Fact::DescribeSaysOptional));
+    old.or_else(|| variant(&PROJECTIONS, source, &[]))
 }

@@ -39,7 +39,7 @@ pub(super) fn deployment(context: &Context<'_>, object: &Value) -> String {
     let (old, new) = old_and_new(context, object);
     let old = if old.is_empty() && new.is_some() { "<none>".into() } else { join(old.iter().map(size), ", ") };
     let new = new.as_ref().map(size).unwrap_or_default();
-    fill(DEPLOYMENT, object, &[("template_and_conditions", &template_and_conditions(object)), ("old", &old), ("new", &new)])
+    fill(DEPLOYMENT, object, &[("template_and_conditions", &template_and_conditions(context, object)), ("old", &old), ("new", &new)])
 }
 
 pub(super) fn replica_set(context: &Context<'_>, object: &Value) -> String {
@@ -49,15 +49,19 @@ pub(super) fn replica_set(context: &Context<'_>, object: &Value) -> String {
     let parts: &[(&str, &str)] = &[
         ("controller", &controller(object)),
         ("phases", &format!("{running} Running / {pending} Waiting / {succeeded} Succeeded / {failed} Failed")),
-        ("template_and_conditions", &template_and_conditions(object)),
+        ("template_and_conditions", &template_and_conditions(context, object)),
     ];
     fill(REPLICA_SET, object, parts)
 }
 
-fn template_and_conditions(object: &Value) -> String {
+fn template_and_conditions(context: &Context<'_>, object: &Value) -> String {
     let layout = "{$template}\n[Conditions:\n  Type\tStatus\tReason\n  ----\t------\t------\n{$rows}]";
     let rows = each("  {type} \t{status}\t{reason}", items(object, &["status", "conditions"]));
-    fill(layout, object, &[("template", describe_pod_template(at(object, &["spec", "template"])).trim_end()), ("rows", &rows)])
+    fill(
+        layout,
+        object,
+        &[("template", describe_pod_template(context.cluster.release(), at(object, &["spec", "template"])).trim_end()), ("rows", &rows)],
+    )
 }
 
 /// Returns `Deployment/web`, or an empty text for an object without a controller.

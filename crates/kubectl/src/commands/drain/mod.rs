@@ -18,6 +18,7 @@ use crate::output::print_result;
 use removal::Removal;
 use rollscope_api::go_text::quote;
 use rollscope_api::labels::Selector;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::time::SimTime;
 use std::collections::VecDeque;
@@ -119,6 +120,8 @@ impl Drain {
             pods.iter().filter(filter).map(key).collect::<Vec<_>>().join(", ")
         };
         let (local, unmanaged) = (names(&has_empty_dir), names(&is_unmanaged));
+        let stutter = if self.call.release.has(Fact::DrainDoesNotStutter) { "" } else { "cannot delete " };
+        let no_controller = format!("{stutter}Pods that declare no controller (use --force to override)");
         let mut errors = Vec::new();
         let mut warnings = Vec::new();
         for (names, allowed, error_text, warning) in [
@@ -128,12 +131,7 @@ impl Drain {
                 "Pods with local storage (use --delete-emptydir-data to override)",
                 "deleting Pods with local storage",
             ),
-            (
-                unmanaged,
-                can_delete_unmanaged,
-                "Pods that declare no controller (use --force to override)",
-                "deleting Pods that declare no controller",
-            ),
+            (unmanaged, can_delete_unmanaged, &no_controller, "deleting Pods that declare no controller"),
         ] {
             match names.is_empty() {
                 true => {}

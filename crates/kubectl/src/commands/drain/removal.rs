@@ -11,6 +11,7 @@ use rollscope_api::errors::Reason;
 use rollscope_api::go_format;
 use rollscope_api::go_text::quote;
 use rollscope_api::meta::Uid;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::DeleteOptions;
 use rollscope_cluster::apiserver::store::{Key, key};
@@ -115,14 +116,18 @@ impl Removal {
         if pod.leaving.is_none() {
             self.announce(context, pod);
         }
+        let ended = |timeout| match context.cluster.release().has(Fact::DrainEndsWithDeadline) {
+            true => "context deadline exceeded".to_string(),
+            false => format!("global timeout reached: {}", go_format::duration(timeout)),
+        };
         let error = match (self.timeout.filter(|(_, deadline)| *deadline <= context.cluster.now()), pod.leaving) {
             (None, None) => return self.remove(context, pod),
             (None, Some(_)) => return self.look(context, pod),
             (Some((timeout, _)), None) => format!("{}: global timeout reached: {}", pod.when_evicting(), go_format::duration(timeout)),
-            (Some(_), Some(_)) if self.deletes => "context deadline exceeded".to_string(),
-            (Some(_), Some(_)) => {
+            (Some((timeout, _)), Some(_)) if self.deletes => ended(timeout),
+            (Some((timeout, _)), Some(_)) => {
                 let (name, namespace) = (quote(&pod.name), quote(&pod.namespace));
-                format!("error when waiting for pod {name} in namespace {namespace} to terminate: context deadline exceeded")
+                format!("error when waiting for pod {name} in namespace {namespace} to terminate: {}", ended(timeout))
             }
         };
         self.errors.push(error);
@@ -141,7 +146,7 @@ impl Removal {
             false => context.cluster.api_evict(&pod.namespace, &pod.name, &self.options),
         };
         match result {
-            Ok(()) if !self.options.dry_run => {
+            Ok(()) if !self.options.dry_run || self.deletes && !context.cluster.release().has(Fact::DrainDryRunDoesNotWait) => {
                 pod.leaving = uid;
                 return self.look(context, pod);
             }

@@ -16,8 +16,12 @@ use rollscope_cluster::object::{RESOURCES, ResourceInfo};
 use serde_json::Value;
 use wrap::fill;
 
-pub(crate) const FLAGS: &[Flag] =
-    &[flag("recursive", FlagType::Bool), flag("api-version", FlagType::Text), short("output", 'o', FlagType::Text)];
+pub(crate) const FLAGS: &[Flag] = &[
+    flag("recursive", FlagType::Bool),
+    flag("max-depth", FlagType::Int(64)),
+    flag("api-version", FlagType::Text),
+    short("output", 'o', FlagType::Text),
+];
 
 /// Runs `kubectl explain`. Models `ExplainOptions.Run`.
 pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
@@ -29,6 +33,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
         [only] => only,
         _ => return Err(CommandError::new("We accept only this format: explain RESOURCE\n")),
     };
+    let levels = levels(call)?;
     let first = request.split('.').next().unwrap_or_default();
     let resource = mapping_for(first).map_err(CommandError::verbatim)?;
     let version = call.text("api-version");
@@ -45,7 +50,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
         )
         .hint(format!("kubectl explain {request}")));
     };
-    let document = Document { schemas, recursive: call.bool("recursive") };
+    let document = Document { schemas, recursive: call.bool("recursive"), levels };
     if !schemas.contains_key(&schema_name(info)) {
         let kinds = RESOURCES.iter().filter(|info| document.schemas.contains_key(&schema_name(info))).map(|info| info.plural);
         let kinds: Vec<&str> = kinds.collect();
@@ -65,6 +70,15 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     Ok(Outcome::Done)
 }
 
+fn levels(call: &Call) -> Result<usize, CommandError> {
+    match call.int_or("max-depth", 0) {
+        0 => Ok(usize::MAX),
+        ..0 => Err(CommandError::new("--max-depth must be non-negative")),
+        _ if !call.bool("recursive") => Err(CommandError::new("--max-depth requires --recursive")),
+        levels => Ok(usize::try_from(levels).unwrap_or(usize::MAX)),
+    }
+}
+
 fn schema_name(info: &ResourceInfo) -> String {
     let group = if info.group.is_empty() { "core" } else { info.group.trim_end_matches(".k8s.io") };
     format!("io.k8s.api.{group}.{}.{}", info.version, info.kind)
@@ -73,6 +87,8 @@ fn schema_name(info: &ResourceInfo) -> String {
 struct Document {
     schemas: &'static documentation::Schemas,
     recursive: bool,
+    /// The number of levels of fields to list.
+    levels: usize,
 }
 
 struct Field {
@@ -112,6 +128,7 @@ impl Document {
                 text += &format!("{margin}enum: {}{}\n", shown.join(", "), if shown.len() < field.values.len() { ", ...." } else { "" });
             }
             text += &match self.recursive {
+                true if margin.len() / 2 >= self.levels => String::new(),
                 true => self.list(field.schema_name, &format!("{margin}  ")),
                 false => fill(field.description.unwrap_or("<no description>")) + "\n",
             };

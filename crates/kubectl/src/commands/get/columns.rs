@@ -5,6 +5,7 @@ use crate::fields;
 use crate::jsonpath::JsonPath;
 use crate::output::Printer;
 use crate::tabwriter::TabWriter;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 
@@ -74,24 +75,24 @@ pub(super) enum ObjectPrinter {
 }
 
 impl ObjectPrinter {
-    pub(super) fn format_one(&mut self, resource: Resource, object: &Value) -> Result<String, CommandError> {
+    pub(super) fn format_one(&mut self, release: Release, resource: Resource, object: &Value) -> Result<String, CommandError> {
         match self {
             ObjectPrinter::Columns(columns) => columns.format(std::slice::from_ref(object)),
-            ObjectPrinter::Standard(printer) => printer.format(resource, object, "", 0),
+            ObjectPrinter::Standard(printer) => printer.format(release, resource, object, "", 0),
         }
     }
 
-    pub(super) fn format_list(&mut self, objects: Vec<Value>) -> Result<String, CommandError> {
+    pub(super) fn format_list(&mut self, release: Release, objects: Vec<Value>) -> Result<String, CommandError> {
         match self {
             ObjectPrinter::Columns(columns) => columns.format(&objects),
             ObjectPrinter::Standard(Printer::Name) => {
                 let line = |object: &Value| {
                     let resource = Resource::of_kind(fields::text(object, &["kind"])).unwrap_or(Resource::ConfigMaps);
-                    Printer::Name.format(resource, object, "", 0)
+                    Printer::Name.format(release, resource, object, "", 0)
                 };
                 objects.iter().map(line).collect()
             }
-            ObjectPrinter::Standard(printer) => printer.format(Resource::ConfigMaps, &list(objects), "", 0),
+            ObjectPrinter::Standard(printer) => printer.format(release, Resource::ConfigMaps, &list(objects), "", 0),
         }
     }
 }

@@ -17,6 +17,7 @@ use crate::tables;
 use crate::tables::{Table, TableOptions};
 use crate::tabwriter::TabWriter;
 use columns::{CustomColumns, ObjectPrinter};
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::store::key;
 use rollscope_cluster::object::Resource;
@@ -56,6 +57,10 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     }
     if call.has("show-labels") && !matches!(call.text("output"), "" | "wide") {
         return Err(CommandError::new(format!("--show-labels option cannot be used with {} printer", call.text("output"))));
+    }
+    let output = call.text("output");
+    if call.has("label-columns") && output.starts_with("custom-columns") && call.release.has(Fact::IgnoredFlagsAreRefused) {
+        return Err(CommandError::new(format!("--label-columns option cannot be used with {output} printer")));
     }
     if call.bool("output-watch-events") && !watch {
         return Err(CommandError::new("--output-watch-events option can only be used with --watch or --watch-only"));
@@ -106,7 +111,7 @@ fn format(call: &Call) -> Result<Format, CommandError> {
 fn get_manifest_objects(context: &Context<'_>, found: &mut Found) {
     let infos = std::mem::take(&mut found.infos);
     for info in infos {
-        match find::get(context, info.resource, &info.namespace, &info.name) {
+        match info.read(context) {
             Ok(object) => found.infos.push(Info { object, ..info }),
             Err(error) => found.errors.push(error),
         }
@@ -212,13 +217,13 @@ fn print_generic(context: &mut Context<'_>, call: &Call, mut found: Found, mut p
     }
     let sort_by = call.text("sort-by");
     let text = match &mut found.infos[..] {
-        [only] if found.single => printer.format_one(only.resource, &only.object)?,
+        [only] if found.single => printer.format_one(call.release, only.resource, &only.object)?,
         infos => {
             let mut objects: Vec<Value> = infos.iter().map(|info| info.object.clone()).collect();
             if !sort_by.is_empty() {
                 sort::sort_by_field(&mut objects, sort_by)?;
             }
-            printer.format_list(objects)?
+            printer.format_list(call.release, objects)?
         }
     };
     context.out.push_str(&text);

@@ -11,6 +11,8 @@ use crate::output::{Printer, print_object};
 use crate::selectors::Filter;
 use crate::tables;
 use crate::tables::{Table, TableOptions};
+use rollscope_api::beta;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::store::{Change, Key};
 use rollscope_cluster::object::{Object, Resource};
@@ -31,6 +33,7 @@ pub(crate) struct Watch {
     endpoints: BTreeMap<Key, Object>,
     printer: WatchPrinter,
     with_event: bool,
+    beta_version: Option<&'static str>,
 }
 
 #[derive(Clone, Debug)]
@@ -48,7 +51,8 @@ pub(super) fn start(context: &mut Context<'_>, call: &Call) -> Result<Outcome, C
     }
     let mut found = find::find(context, call, Query { single_type: true, ..query(call) })?;
     found.warn_of_deprecation(context);
-    if call.bool("ignore-not-found") && found.errors.iter().any(CommandError::is_not_found) {
+    if call.bool("ignore-not-found") && call.release.has(Fact::WatchIgnoresNotFound) && found.errors.iter().any(CommandError::is_not_found)
+    {
         return Ok(Outcome::Done);
     }
     let errors = found.take_errors();
@@ -78,6 +82,7 @@ pub(super) fn start(context: &mut Context<'_>, call: &Call) -> Result<Outcome, C
         endpoints: if resource == Resource::Endpoints { all_endpoints(context) } else { BTreeMap::new() },
         printer,
         with_event,
+        beta_version: find::beta_version(call.release, &call.args, resource),
     };
     if !call.bool("watch-only") {
         let mut objects: Vec<Value> = found.infos.into_iter().map(|info| info.object).collect();
@@ -105,7 +110,7 @@ impl Watch {
             if let Some((object, event)) = self.watch_event(change) {
                 let shown = match self.printer {
                     WatchPrinter::Table(_) => tables::with_exact_times(object),
-                    WatchPrinter::Objects(_) => object.to_value(),
+                    WatchPrinter::Objects(_) => beta::shown_as(object.to_value(), self.beta_version),
                 };
                 self.print(context, &[shown], event)?;
             }
@@ -163,7 +168,7 @@ impl Watch {
             }
             WatchPrinter::Objects(ObjectPrinter::Standard(printer)) => {
                 for object in objects {
-                    let value = match self.with_event && matches!(printer, Printer::Json | Printer::Yaml) {
+                    let value = match self.with_event && matches!(printer, Printer::Json | Printer::Yaml | Printer::Kyaml { .. }) {
                         true => Value::map([("type", Value::from(event)), ("object", object.clone())]),
                         false => object.clone(),
                     };

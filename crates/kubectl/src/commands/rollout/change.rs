@@ -90,7 +90,7 @@ fn change_one(context: &mut Context<'_>, call: &Call, info: &Info, change: &Chan
             false => error,
         }
     })?;
-    let Some(patch) = update::difference(&info.object, &after, info.resource)? else {
+    let Some(patch) = update::difference(&info.object, &after)? else {
         return match change.unchanged {
             Ok(operation) => print_result(context, call, info.resource, &info.object, operation),
             Err(reason) => Err(CommandError::new(format!("failed to create patch for {}: {reason}", info.name))),

@@ -12,6 +12,7 @@ use crate::output::{Printer, print_object};
 use crate::record::CHANGE_CAUSE;
 use crate::replica_sets::revisions;
 use crate::tabwriter::TabWriter;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::object::Resource;
 use std::collections::BTreeMap;
@@ -45,6 +46,11 @@ fn show(context: &mut Context<'_>, call: &Call, info: &Info, revision: i64) -> R
     if printer != Printer::Operation {
         let selected: Vec<&Value> = match revision {
             0 => history.values().collect(),
+            _ if !history.contains_key(&revision) && !call.release.has(Fact::HistorySurvivesMissingRevision) => {
+                context.exit_on_error = 2;
+                let crash = CommandError::new("panic: runtime error: invalid memory address or nil pointer dereference").verbatim();
+                return Err(CommandError { hint: not_found().hint, ..crash });
+            }
             _ => vec![history.get(&revision).ok_or_else(not_found)?],
         };
         for object in selected {
@@ -55,10 +61,15 @@ fn show(context: &mut Context<'_>, call: &Call, info: &Info, revision: i64) -> R
     let text = match revision {
         _ if history.is_empty() => "No rollout history found.".to_string(),
         0 => overview(&history),
-        _ => describe_pod_template(&with_change_cause(history.get(&revision).ok_or_else(not_found)?)),
+        _ => describe_pod_template(call.release, &with_change_cause(history.get(&revision).ok_or_else(not_found)?)),
     };
+    if call.release.has(Fact::OldKubectlWords) {
+        let title = if revision > 0 { format!(" revision {revision}") } else { String::new() };
+        context.println(format!("deployments \"{}\"{title}\n{}", info.name, TabWriter::for_descriptions().align(&text)));
+        return Ok(());
+    }
     let title = if revision > 0 { format!("with revision #{revision}") } else { String::new() };
-    context.out.push_str(&printer.format(info.resource, &info.object, &format!("{title}\n{text}"), 0)?);
+    context.out.push_str(&printer.format(call.release, info.resource, &info.object, &format!("{title}\n{text}"), 0)?);
     Ok(())
 }
 

@@ -28,7 +28,7 @@ fn objects(context: &Context<'_>, call: &Call) -> Result<Found, CommandError> {
     }
     let mut found = find::find(context, call, Query { args: &call.args, type_means_all: true, ..Query::default() })?;
     for info in found.infos.iter_mut().filter(|info| info.is_from_manifest()) {
-        match find::get(context, info.resource, &info.namespace, &info.name) {
+        match info.read(context) {
             Ok(object) => info.object = object,
             Err(error) => found.errors.push(error),
         }

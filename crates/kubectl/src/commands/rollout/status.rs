@@ -9,6 +9,7 @@ use crate::flags::Call;
 use crate::outcome::{Outcome, WaitingCommand};
 use crate::replica_sets::revision;
 use rollscope_api::go_text::quote;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::store::{Change, key};
 use rollscope_cluster::object::{Object, Resource};
@@ -75,7 +76,7 @@ impl StatusWait {
         let watched = key(&namespace, &name);
         for change in changes.iter().filter(|change| change.resource == resource && *change.key() == watched) {
             let status = match &change.new {
-                Some(object) => self.status(resource, &object.to_value()),
+                Some(object) => self.status(context.cluster.release(), resource, &object.to_value()),
                 None => Err(CommandError::new("object has been deleted")),
             };
             if self.print(context, status) {
@@ -91,7 +92,7 @@ impl StatusWait {
             let object = context.cluster.store().get(resource, &key(&namespace, &name)).map(Object::to_value);
             self.deadline = self.timeout.map(|timeout| context.cluster.now() + timeout);
             let status = match object {
-                Some(object) => self.status(resource, &object),
+                Some(object) => self.status(context.cluster.release(), resource, &object),
                 // The object was deleted after it had been found, so the watch will never report it.
                 None => Ok(Status::InProgress(String::new())),
             };
@@ -117,7 +118,7 @@ impl StatusWait {
     }
 
     /// Models `DeploymentStatusViewer.Status`.
-    fn status(&self, resource: Resource, object: &Value) -> Result<Status, CommandError> {
+    fn status(&self, release: Release, resource: Resource, object: &Value) -> Result<Status, CommandError> {
         if resource != Resource::Deployments {
             return Err(CommandError::new(format!("no status viewer has been implemented for {}", resource.info().group_kind())));
         }
@@ -148,6 +149,7 @@ impl StatusWait {
         } else {
             return Ok(Status::Complete(format!("deployment {name} successfully rolled out\n")));
         };
-        Ok(Status::InProgress(format!("Waiting for deployment {name} rollout to finish: {missing}\n")))
+        let subject = if release.has(Fact::OldKubectlWords) { String::new() } else { format!("deployment {name} ") };
+        Ok(Status::InProgress(format!("Waiting for {subject}rollout to finish: {missing}\n")))
     }
 }

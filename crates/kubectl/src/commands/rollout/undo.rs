@@ -14,7 +14,9 @@ use crate::outcome::Outcome;
 use crate::output::print_result;
 use crate::replica_sets::{REVISION, revisions, template_without_hash};
 use crate::update;
+use rollscope_api::beta::{self, ROLLBACK_TO};
 use rollscope_api::go_text::quote;
+use rollscope_api::release::Fact;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::request::PatchType;
 use rollscope_cluster::object::Resource;
@@ -26,7 +28,7 @@ const OWN_ANNOTATIONS: [&str; 6] = [
     "deployment.kubernetes.io/revision-history",
     "deployment.kubernetes.io/desired-replicas",
     "deployment.kubernetes.io/max-replicas",
-    "deprecated.deployment.rollback.to",
+    ROLLBACK_TO,
 ];
 
 /// Runs `kubectl rollout undo`. Models `RunUndo`.
@@ -43,7 +45,7 @@ pub(crate) fn undo(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Co
 }
 
 fn undo_one(context: &mut Context<'_>, call: &Call, info: &Info, dry_run: DryRun) -> Result<(), CommandError> {
-    if info.object.at_path(&["metadata", "annotations", LAST_APPLIED]).is_some() {
+    if info.object.at_path(&["metadata", "annotations", LAST_APPLIED]).is_some() && call.release.has(Fact::UndoWarnsAfterApply) {
         context.eprintln(format!(
             "Warning: resource {}/{} was previously managed with 'kubectl apply'. Rolling back will not update the {LAST_APPLIED} \
              annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with \
@@ -61,8 +63,14 @@ fn undo_one(context: &mut Context<'_>, call: &Call, info: &Info, dry_run: DryRun
     let revision = call.int_or("to-revision", 0);
     let target = choose(revisions(context, &deployment), revision, &info.name)?;
     let outcome = match (dry_run, fields::flag(&deployment, &["spec", "paused"]), restoring_patch(&deployment, &target)) {
-        (DryRun::Client, ..) => describe_pod_template(fields::at(&target, &["spec", "template"])),
+        (DryRun::Client, ..) => describe_pod_template(call.release, fields::at(&target, &["spec", "template"])),
         (_, false, None) => format!("skipped rollback (current template already matches revision {revision})"),
+        (_, false, Some(_)) if call.release.has(Fact::UndoAsksController) => {
+            let spec = Value::map([("rollbackTo", Value::map([("revision", Value::from(revision))]))]);
+            let old = Info { object: beta::shown_as(deployment, Some(beta::EXTENSIONS)), ..info.clone() };
+            update::patch(context, &old, PatchType::Merge, &Value::map([("spec", spec)]), dry_run == DryRun::Server)?;
+            "rolled back".to_string()
+        }
         (_, false, Some(patch)) => update::patch(context, info, PatchType::Json, &patch, dry_run == DryRun::Server)
             .map(|_| "rolled back".to_string())
             .map_err(|error| error.wrap(&format!("failed restoring revision {revision}: ")))?,

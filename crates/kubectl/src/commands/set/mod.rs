@@ -80,7 +80,7 @@ fn change_pod_specs(
             error.wrap(&format!("error: {name} "))
         });
         let result = result.and_then(|()| {
-            let Some(patch) = update::difference(&info.object, &after, info.resource)? else { return Ok(()) };
+            let Some(patch) = update::difference(&info.object, &after)? else { return Ok(()) };
             let actual = match dry_run {
                 DryRun::Client => after,
                 _ => update::patch(context, info, PatchType::Strategic, &patch, dry_run == DryRun::Server)

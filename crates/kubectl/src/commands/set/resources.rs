@@ -1,6 +1,7 @@
 //! `kubectl set resources`. Models set_resources.go.
 
 use super::{change_pod_specs, objects};
+use crate::commands::run::invalid;
 use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields::text;
@@ -15,8 +16,8 @@ pub(crate) fn resources(context: &mut Context<'_>, call: &Call) -> Result<Outcom
     if call.text("limits").is_empty() && call.text("requests").is_empty() {
         return Err(CommandError::new("you must specify an update to requests or limits (in the form of --requests/--limits)"));
     }
-    let limits = resource_list(call.text("limits"))?;
-    let requests = resource_list(call.text("requests"))?;
+    let limits = resource_list(call, call.text("limits"))?;
+    let requests = resource_list(call, call.text("requests"))?;
     let selector = if call.has("containers") { call.text("containers") } else { "*" };
     let error_prefix = "failed to patch resources update to pod template ";
     change_pod_specs(context, call, &infos, ("resource requirements updated", error_prefix), |_, spec, errors| {
@@ -48,11 +49,11 @@ pub(super) fn is_selected(name: &str, pattern: &str) -> bool {
 }
 
 /// Models `populateResourceListV1`.
-fn resource_list(spec: &str) -> Result<Vec<(String, String)>, CommandError> {
+fn resource_list(call: &Call, spec: &str) -> Result<Vec<(String, String)>, CommandError> {
     let mut list = Vec::new();
     for statement in spec.split(',').filter(|_| !spec.is_empty()) {
         let [name, amount] = statement.split('=').collect::<Vec<_>>()[..] else {
-            return Err(CommandError::new(format!("Invalid argument syntax {statement}, expected <resource>=<value>")));
+            return Err(CommandError::new(format!("{} argument syntax {statement}, expected <resource>=<value>", invalid(call))));
         };
         let amount = Quantity::parse(amount).map_err(CommandError::new)?;
         list.push((name.to_string(), amount.canonical()));

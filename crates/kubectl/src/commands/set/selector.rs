@@ -41,7 +41,7 @@ fn change(context: &mut Context<'_>, call: &Call, info: &Info, selector: &Value)
     }
     record(call, &mut changed);
     let dry_run = DryRun::from_call(call)?;
-    if let Some(patch) = update::difference(&info.object, &changed, info.resource)?.filter(|_| dry_run != DryRun::Client) {
+    if let Some(patch) = update::difference(&info.object, &changed)?.filter(|_| dry_run != DryRun::Client) {
         changed = update::patch(context, info, PatchType::Strategic, &patch, dry_run == DryRun::Server)?;
     }
     print_result(context, call, info.resource, &changed, "selector updated")
