@@ -147,6 +147,18 @@ fn a_line_that_cannot_work_names_what_does() {
     assert_eq!(terminal.hint(), "`https://example.com/web.yaml` stands for the text in the editor");
 }
 
+#[test]
+fn echo_shows_the_status_of_the_last_command() {
+    let mut terminal = Terminal::new();
+    assert_eq!(terminal.run("echo $?"), "0");
+    terminal.run("kubectl get deployment nothing");
+    assert_eq!(terminal.run("echo \"status $?\"; echo $?; echo '$?'"), "status 1/0/$?");
+    terminal.run("$ sleep 5\ncopied output\n$ echo $?\n0");
+    assert_eq!(terminal.wait(5), "0");
+    terminal.run("sleep 5");
+    assert!(terminal.run("echo $?").contains("still running"));
+}
+
 /// The expected results are those of bash with GNU grep and coreutils.
 #[test]
 fn filters_and_operators_work_as_in_a_real_shell() {

@@ -294,6 +294,7 @@ impl App {
 
     /// Computes the page again, tells screen readers, and saves the experiment. Returns whether there is something to draw.
     fn finish_update(&mut self, redraw: Redraw) -> bool {
+        self.follow_release();
         self.follow_applied();
         let page = match redraw {
             Redraw::Nothing => return false,

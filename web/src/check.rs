@@ -2,7 +2,8 @@
 
 use crate::browser::editor::Note;
 use crate::words::place;
-use rollscope_manifest::lint::{Finding, Limit, LintOptions, Severity, find_problems, is_live, limits};
+use rollscope_api::release::Release;
+use rollscope_manifest::lint::{Finding, Limit, LintOptions, Severity, find_old_manifest, find_problems_in, is_live, limits};
 use rollscope_words::Language;
 use serde::{Deserialize, Serialize};
 
@@ -21,11 +22,21 @@ pub(crate) struct Findings {
     pub is_live: bool,
     /// Names what copying has done to the text, if that can be repaired.
     pub slip: Option<String>,
+    pub old: Option<OldVersion>,
 }
 
-/// The text that a manifest is compared with.
+/// An API version of the manifest that its release no longer serves.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) struct OldVersion {
+    pub api_version: String,
+    /// The name of the release that serves it.
+    pub release: String,
+}
+
+/// The release and the text that a manifest is checked against.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Basis {
+    pub release: Release,
     /// The manifest that was applied last, or the text that `kubectl edit` opened.
     pub text: Option<String>,
     /// True during `kubectl edit`: both texts were read from the cluster.
@@ -37,7 +48,7 @@ pub(crate) fn check(manifest: &str, basis: &Basis, language: Language) -> Findin
     if manifest.trim().is_empty() && !basis.is_live {
         return Findings::default();
     }
-    let report = find_problems(manifest, &LintOptions { update_from: basis.text.as_deref(), ..LintOptions::default() });
+    let report = find_problems_in(basis.release, manifest, &LintOptions { update_from: basis.text.as_deref(), ..LintOptions::default() });
     let note =
         |line: u32, column: u32, text: String| Note { line, column, place: place(language, line, column), text, hint: String::new() };
     let finding = |finding: &Finding| Note {
@@ -63,7 +74,9 @@ pub(crate) fn check(manifest: &str, basis: &Basis, language: Language) -> Findin
     let limits = limits.iter().map(|limit| note(limit.at.line, limit.at.column, describe(limit, language)));
     let remarks = not_simulated.take(MAX_REMARKS).chain(limits).collect();
     let slip = report.repairable.map(|hint| language.translate(&hint));
-    Findings { problems, remarks, notes, slip, is_live: !basis.is_live && is_live(manifest) }
+    let old = find_old_manifest(basis.release, manifest).filter(|_| !basis.is_live);
+    let old = old.map(|old| OldVersion { api_version: old.api_version.to_string(), release: old.release.to_string() });
+    Findings { problems, remarks, notes, slip, old, is_live: !basis.is_live && is_live(manifest) }
 }
 
 /// `= at most 28 Pods`.

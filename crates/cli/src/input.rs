@@ -4,7 +4,7 @@ use rollscope_api::hint::Hint;
 use rollscope_api::limits::MAX_BYTES;
 use rollscope_api::release::Release;
 use rollscope_cluster::time::SimTime;
-use rollscope_manifest::lint::{LintOptions, Severity, find_problems_in, find_slip};
+use rollscope_manifest::lint::{LintOptions, Severity, find_old_manifest, find_problems_in, find_slip};
 use rollscope_manifest::slips::repair;
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::lesson::{self, Listed};
@@ -153,7 +153,8 @@ fn roll_out(source: &Source, release: Release) -> Result<(Scenario, Experiment),
             let hints: String = finding.hints().map(|hint| format!("\nhint: {hint}")).collect();
             format!("{name}:{}: {}{hints}", finding.at.line.max(1), finding.message)
         });
-        let lines = Some(found.collect::<Vec<_>>()).filter(|lines| !lines.is_empty());
+        let offers = find_old_manifest(release, &source.text).map(|old| crate::convert::offers(old, "run", name).trim_end().to_string());
+        let lines = Some(found.chain(offers).collect::<Vec<_>>()).filter(|lines| !lines.is_empty());
         lines.unwrap_or_else(|| errors.iter().map(|(line, error)| format!("{name}:{line}: {error}")).collect()).join("\n")
     })?;
     Ok((experiment.branch().played("manifest", "Each Deployment comes up, and then gets a new version."), experiment))

@@ -1,9 +1,10 @@
 //! `rollscope lint`: reports what kubectl and the API server would say about manifests, with the lines concerned.
 
+use crate::convert::offers;
 use crate::input::{Source, parse_release, print, print_coloured, read};
 use anstyle::{AnsiColor, Style};
 use rollscope_api::release::Release;
-use rollscope_manifest::lint::{Finding, LintOptions, LintReport, Severity, lint_in};
+use rollscope_manifest::lint::{Finding, LintOptions, LintReport, Severity, find_old_manifest, lint_in};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -49,7 +50,11 @@ pub(crate) fn lint(arguments: &Arguments) -> Result<ExitCode, String> {
     match arguments.output {
         Output::Json => print(&format!("{:#}\n", report.to_json()))?,
         Output::Text if other.is_some() => {}
-        Output::Text => print_coloured(&describe_report(&report, &source.text, &arguments.file))?,
+        Output::Text => {
+            print_coloured(&describe_report(&report, &source.text, &arguments.file))?;
+            let old = find_old_manifest(arguments.release, source.manifest());
+            print(&old.map(|old| offers(old, "lint", &arguments.file.to_string_lossy())).unwrap_or_default())?;
+        }
     }
     Ok(if report.is_refused() { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }

@@ -1,5 +1,6 @@
 //! Rollscope on the command line: arguments, files, colours and exit codes.
 
+mod convert;
 mod default;
 mod hash;
 mod input;
@@ -52,6 +53,11 @@ enum Command {
         #[arg(long, value_parser = input::parse_release, default_value_t)]
         release: Release,
     },
+    /// Convert Deployments and ReplicaSets of the beta APIs to apps/v1, and say which defaults change.
+    Convert {
+        /// The manifests; `-` is standard input.
+        file: PathBuf,
+    },
     /// Print the label pod-template-hash that the Deployment controller would set.
     Hash {
         /// The manifest; `-` is standard input.
@@ -83,6 +89,7 @@ fn main() -> ExitCode {
         Command::Link(arguments) => link::link(&arguments),
         Command::Lint(arguments) => lint::lint(&arguments),
         Command::Default { file, release } => default::default(&file, release),
+        Command::Convert { file } => convert::convert(&file),
         Command::Hash { file, collision_count, dump, release } => hash::hash(&file, collision_count, dump, release),
         Command::Parity { paths } => parity::parity(&paths),
         Command::Test(arguments) => test::test(&arguments),

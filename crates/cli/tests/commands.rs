@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-const COMMANDS: [&str; 8] = ["run", "svg", "link", "lint", "default", "hash", "parity", "test"];
+const COMMANDS: [&str; 9] = ["run", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
 const MANIFEST: &str = include_str!("../../../web/src/first.yaml");
 const SCENARIO: &str = include_str!("../../../tests/compat/38878c3/experiment.yaml");
 const LINKS: &str = include_str!("../../../tests/compat/38878c3/links.txt");
@@ -401,4 +401,30 @@ fn lint_groups_its_notes_and_does_not_blame_a_cluster_for_a_limit() {
     assert!(printed.contains("Rollscope's own limit") && !printed.contains("a cluster would") && printed.len() < 1_000, "{printed}");
     folder.write("huge.yaml", &" ".repeat(33 << 20));
     assert_has(&folder.run("lint huge.yaml", 2).err, "larger than 32 MB, which is Rollscope's own limit");
+}
+
+#[test]
+fn a_manifest_from_an_old_tutorial_gets_both_offers() {
+    let folder = Folder::new("old-manifest");
+    folder.write("old.yaml", &MANIFEST.replace("apps/v1", "extensions/v1beta1"));
+    assert_has(
+        &folder.run("lint old.yaml", 1).out,
+        "rollscope lint --release 1.15 old.yaml\nto convert it to apps/v1: rollscope convert old.yaml",
+    );
+    assert_has(&folder.run("run old.yaml", 2).err, "rollscope run --release 1.15 old.yaml");
+    folder.run("lint --release 1.15 old.yaml", 0);
+    folder.run("run --release 1.15 old.yaml", 0);
+    let converted = folder.run("convert old.yaml", 0);
+    assert_eq!(converted.out, MANIFEST);
+    assert_has(&converted.err, "nginx-deployment: revisionHistoryLimit is now 10, and had no limit");
+    assert_has(&folder.run("convert web.yaml", 1).err, "has a beta version");
+}
+
+#[test]
+fn lint_and_default_follow_the_release() {
+    let folder = Folder::new("lint-by-release");
+    folder.write("new.yaml", &MANIFEST.replace("      containers:", "      hostnameOverride: web\n      containers:"));
+    assert_has(&folder.run("lint --release 1.33 new.yaml", 1).out, "Kubernetes 1.33 does not have this field");
+    let keeps = |release: &str| folder.run(&format!("default --release {release} new.yaml"), 0).out.contains("hostnameOverride");
+    assert_eq!(["1.34", "1.35"].map(keeps), [false, true]);
 }

@@ -142,7 +142,10 @@ impl Simulation {
                 job.hint = slip.or(job.hint).or_else(|| manifest.note(cluster));
                 Done::Kubectl(Rc::new(job))
             }
-            Command::Kubectl(line) => Done::Kubectl(Rc::new(Job::start(cluster, &mut self.files, line))),
+            Command::Kubectl(line) => {
+                let status = self.done.iter().rev().find_map(|done| if let Done::Kubectl(job) = done { Some(job.exit) } else { None });
+                Done::Kubectl(Rc::new(Job::start(cluster, &mut self.files, status.unwrap_or(Some(0)), line)))
+            }
             Command::Edit { line, saved } => {
                 let process = Process::finish_edit(cluster, line, &args(line), saved);
                 Done::Kubectl(Rc::new(Job::adopt(cluster, process)))

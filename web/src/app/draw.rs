@@ -205,6 +205,7 @@ impl App {
                         has_editor={manifest.editor.is_loaded} problems={manifest.findings.problems.clone()}
                         notes={manifest.findings.notes.clone()} missing_namespaces={page.missing_namespaces.clone()}
                         slip={manifest.findings.slip.clone()} is_live={manifest.findings.is_live}
+                        old={manifest.findings.old.clone()} conversion={manifest.conversion.clone()} is_lesson={self.lesson.is_open()}
                         has_apply={!self.is_apply_below(shown)} outcome={page.apply_outcome.clone().filter(|_| manifest.can_apply() && !self.lesson.hides_run())} act={act.clone()} />
                 </div>
                 if shown.has(Panel::Failures) {

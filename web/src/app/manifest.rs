@@ -3,6 +3,7 @@
 mod edit;
 mod editor;
 mod files;
+mod old_versions;
 
 use super::{App, Message, Panel};
 use crate::browser::checker::Checker;
@@ -13,6 +14,8 @@ use crate::words::{language, t, tf};
 pub(crate) use edit::{EditView, OpenEdit};
 use editor::EditorState;
 use files::OpenedFiles;
+use rollscope_api::hint::Hint;
+use rollscope_api::release::Release;
 use rollscope_manifest::lint::strip_live;
 use rollscope_manifest::slips::repair;
 use rollscope_playground::images::image_that_starts;
@@ -31,6 +34,12 @@ pub(crate) enum ManifestAction {
     Strip,
     /// Removes what copying has done to the text, such as a prompt or no-break spaces.
     Repair,
+    /// Switches to the release that serves the manifest's API version, and applies it.
+    RunAsItWas(Release),
+    /// Converts the manifest to apps/v1.
+    Convert,
+    /// Hides the changes that a conversion has brought.
+    CloseConversion,
     /// Brings back the draft that a file has replaced.
     UndoOpen,
     /// Moves to the first line with a problem.
@@ -59,6 +68,10 @@ pub(super) struct ManifestState {
     pub(super) edit: Option<OpenEdit>,
     /// About the text in the editor.
     pub(super) findings: Findings,
+    /// The release that the findings are for.
+    checked_in: Release,
+    /// The differences in behaviour since the draft was converted to apps/v1. `None` if it was not.
+    pub(super) conversion: Option<Vec<(String, Hint)>>,
     checker: Rc<Checker>,
     pub(super) editor: EditorState,
 }
@@ -72,6 +85,8 @@ impl ManifestState {
             parsed: Rc::new(FIRST_MANIFEST.into()),
             edit: None,
             findings: Findings::default(),
+            checked_in: Release::default(),
+            conversion: None,
             checker: Checker::new(ctx.link().callback(Message::Checked)),
             editor: EditorState::default(),
         }
@@ -102,6 +117,7 @@ impl ManifestState {
     }
 
     pub(super) fn set_findings(&mut self, findings: Findings) {
+        self.conversion.take_if(|_| findings.old.is_some());
         self.findings = findings;
         self.editor.forget_notes();
         if !self.is_parsed() {
@@ -126,6 +142,12 @@ impl App {
                 self.after_drawing.focus = Some(EDITOR_ID);
             }
             ManifestAction::Repair => self.repair(),
+            ManifestAction::RunAsItWas(release) => self.run_as_it_was(release),
+            ManifestAction::Convert => self.convert(),
+            ManifestAction::CloseConversion => {
+                self.manifest.conversion = None;
+                self.after_drawing.focus = Some(EDITOR_ID);
+            }
             ManifestAction::UndoOpen => self.undo_open(),
             ManifestAction::GoToProblem => {
                 if let Some(problem) = self.manifest.findings.problems.first() {
@@ -209,9 +231,14 @@ impl App {
 
     /// Returns the text that the one in the editor is compared with.
     fn basis(&self) -> Basis {
+        let release = self.engine.branch().config().release;
         match &self.manifest.edit {
-            Some(edit) => Basis { text: Some(edit.editing.original.clone()), is_live: true },
-            None => Basis { text: self.given_manifest().map(str::to_string).or_else(|| self.engine.applied_as_deployed()), is_live: false },
+            Some(edit) => Basis { release, text: Some(edit.editing.original.clone()), is_live: true },
+            None => Basis {
+                release,
+                text: self.given_manifest().map(str::to_string).or_else(|| self.engine.applied_as_deployed()),
+                is_live: false,
+            },
         }
     }
 
@@ -226,6 +253,14 @@ impl App {
         let draft = last.zip(self.manifest.applied.as_ref()).and_then(|(last, now)| carry_change(&last, &self.manifest.draft, now));
         if let Some(draft) = draft.filter(|draft| *draft != self.manifest.draft) {
             self.manifest.draft = draft;
+            self.check_manifest();
+        }
+    }
+
+    /// Checks the text again if the release has changed: by a switch, or with another branch or experiment.
+    pub(super) fn follow_release(&mut self) {
+        let release = self.engine.branch().config().release;
+        if std::mem::replace(&mut self.manifest.checked_in, release) != release {
             self.check_manifest();
         }
     }
@@ -248,6 +283,7 @@ impl App {
         }
         let is_applied = self.manifest.findings.problems.is_empty();
         if is_applied {
+            self.manifest.conversion = None;
             self.show_applied_deployment();
         }
         self.after_drawing.focus = Some(if is_applied { PLAY_ID } else { EDITOR_ID });

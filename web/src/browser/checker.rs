@@ -58,6 +58,7 @@ impl Checker {
         }
         let (text, is_live) = (basis.text.as_deref(), basis.is_live);
         let message = Array::of5(&number.into(), &manifest.into(), &text.into(), &is_live.into(), &language().tag().into());
+        message.push(&basis.release.name().into());
         let worker = self.worker.borrow();
         let is_sent = !self.has_failed.get() && worker.as_ref().is_some_and(|worker| worker.post_message(&message).is_ok());
         if !is_sent {
@@ -93,7 +94,8 @@ impl Checker {
 #[wasm_bindgen]
 #[must_use]
 #[allow(unreachable_pub, reason = "wasm-bindgen exports it to the worker")]
-pub fn check(manifest: &str, text: Option<String>, is_live: bool, tag: &str) -> String {
+pub fn check(manifest: &str, text: Option<String>, is_live: bool, tag: &str, release: &str) -> String {
     let language = Language::from_tag(tag).unwrap_or_default();
-    serde_json::to_string(&check::check(manifest, &Basis { text, is_live }, language)).unwrap_or_default()
+    let basis = Basis { release: release.parse().unwrap_or_default(), text, is_live };
+    serde_json::to_string(&check::check(manifest, &basis, language)).unwrap_or_default()
 }

@@ -1,10 +1,13 @@
 //! The manifest: the editor, or a text field until it is loaded, with problems and Apply.
 
+use super::old_versions;
 use crate::app::{Action, EditView, ManifestAction};
 use crate::browser::dom::{input_value, is_apply_key};
 use crate::browser::editor::Note;
+use crate::check::OldVersion;
 use crate::engine::page::apply::{ApplyOutcome, NextRollout};
 use crate::words::{language, t, tf};
+use rollscope_api::hint::Hint;
 use rollscope_playground::view::duration;
 use std::time::Duration;
 use yew::prelude::*;
@@ -35,6 +38,10 @@ pub(crate) struct ManifestProps {
     pub is_live: bool,
     /// Names what copying has done to the text, if that can be repaired.
     pub slip: Option<String>,
+    pub old: Option<OldVersion>,
+    /// The differences in behaviour since the text was converted to apps/v1.
+    pub conversion: Option<Vec<(String, Hint)>>,
+    pub is_lesson: bool,
     /// The effect of applying the text, once it is known.
     pub outcome: Option<ApplyOutcome>,
     /// False on phones while Apply is beside Play.
@@ -57,6 +64,10 @@ pub(crate) fn Manifest(props: &ManifestProps) -> Html {
             { props.edit.as_ref().map_or_else(|| head(props), |edit| edit_bar(edit, props)) }
             if let Some(slip) = &props.slip {
                 { offer(tf("Copying may have changed this text: {}.", &[slip]), t("Repair"), ManifestAction::Repair, &props.act) }
+            } else if let Some(old) = &props.old {
+                { old_versions::offers(old, props.is_lesson, &props.act) }
+            } else if let Some(changes) = props.conversion.as_ref().filter(|_| props.edit.is_none()) {
+                { old_versions::changes(changes, &props.act) }
             } else if props.is_live {
                 { offer(t("This comes from a live cluster: it has fields that the server sets. Its status is ignored.").into(), t("Strip"), ManifestAction::Strip, &props.act) }
             }

@@ -28,6 +28,7 @@ mod node_room;
 mod node_rows;
 mod notice;
 mod object_rows;
+mod old_versions;
 mod panel_names;
 mod records;
 mod release;

@@ -153,7 +153,7 @@ fn differences(old: &Value, new: &Value) -> Vec<Hint> {
         changes.push(Hint::new("the object itself no longer gets the labels of its template", &[]));
     }
     if rollback_member(old).is_some() {
-        changes.push(Hint::new("rollbackTo is gone: use `kubectl rollout undo`", &[]));
+        changes.push(Hint::new("rollbackTo is gone: use kubectl rollout undo", &[]));
     }
     changes
 }

@@ -14,7 +14,7 @@ use crate::simulation::Done;
 use rollscope_api::hint::Hint;
 use rollscope_api::yaml::parse_documents;
 use rollscope_cluster::injection::Injection;
-use rollscope_manifest::lint::{LintOptions, Severity, find_problems};
+use rollscope_manifest::lint::{LintOptions, Severity, find_problems_in};
 use rollscope_words::{Language, key};
 
 /// The result of running a lesson. All lists are in the order of lines.
@@ -170,7 +170,8 @@ impl<'l> Runner<'l> {
             }
         }
         let Err(error) = self.session.apply(manifest) else { return self.stop_at_limit(line, self.session.limit()) };
-        let findings = find_problems(manifest.text(), &LintOptions::default()).findings;
+        let findings =
+            find_problems_in(self.session.experiment.branch().config().release, manifest.text(), &LintOptions::default()).findings;
         match findings.into_iter().find(|finding| finding.severity == Severity::Error && finding.at.is_known()) {
             Some(finding) => self.fail(line + finding.at.line as usize, finding.message),
             None => self.fail(line, error.lines().next().unwrap_or_default().to_string()),

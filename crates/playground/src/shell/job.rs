@@ -41,15 +41,16 @@ pub struct Job {
 }
 
 impl Job {
-    /// Runs a line until it ends or has to wait. `files` are those that earlier lines have written.
-    pub(crate) fn start(cluster: &mut Cluster, files: &mut Files, line: &str) -> Job {
+    /// Runs a line until it ends or has to wait. `files` are those that earlier lines have written, and `status` is
+    /// the exit status of the last one.
+    pub(crate) fn start(cluster: &mut Cluster, files: &mut Files, status: Option<i32>, line: &str) -> Job {
         let (given, typed) = split_given(line);
         let mut job = Job { line: typed.to_string(), started: cluster.now(), hint: given.note, ..Job::default() };
         let script = Script::parse(typed).map_err(|error| Refusal::from(error.into_hint()));
-        match script.and_then(|script| Ok((plan(&script, typed)?, script.oddity))) {
-            Ok((plan, oddity)) => {
+        match script.and_then(|script| Ok((Sequence::after(status, plan(&script, typed)?)?, script.oddity))) {
+            Ok((sequence, oddity)) => {
                 job.hint = oddity.or(job.hint);
-                job.running = Some((Sequence::new(plan), given.files));
+                job.running = Some((sequence, given.files));
                 job.poll(cluster, files, &[]);
             }
             Err(refusal) => {
@@ -63,8 +64,13 @@ impl Job {
     /// Continues a kubectl command that was started without the shell.
     pub(crate) fn adopt(cluster: &mut Cluster, process: Process) -> Job {
         let mut job = Job { line: process.line.clone(), started: process.started, ..Job::default() };
-        let stage =
-            Stage { program: Program::Running(Box::new(process), 0), input: Input::Pipe, output: Sink::Output, errors: Sink::Errors };
+        let stage = Stage {
+            program: Program::Running(Box::new(process), 0),
+            input: Input::Pipe,
+            output: Sink::Output,
+            errors: Sink::Errors,
+            echoes_status: false,
+        };
         job.running = Some((Sequence::new(Plan::from([(When::Always, vec![stage])])), Files::default()));
         job.poll(cluster, &mut Files::default(), &[]);
         job

@@ -6,6 +6,9 @@ use super::watch::Watch;
 use rollscope_api::hint::Hint;
 use std::rc::Rc;
 
+/// Stands for the exit status of the last command.
+pub(super) const STATUS: &str = "$?";
+
 /// The pipelines of a line, each with the condition under which it runs.
 pub(super) type Plan = Vec<(When, Vec<Stage>)>;
 
@@ -16,6 +19,8 @@ pub(super) struct Stage {
     pub input: Input,
     pub output: Sink,
     pub errors: Sink,
+    /// It is an `echo` with `$?`, the only variable that is expanded.
+    pub echoes_status: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -37,7 +42,7 @@ fn stages(pipeline: &Pipeline, line: &str) -> Result<Vec<Stage>, Refusal> {
         // A real shell would pipe the screen of `watch`, which nobody means.
         [first, filters @ ..] if first.words[0] == "watch" => {
             let program = Program::Watch(Box::new(Watch::parse(&first.words[1..], filters, line)?));
-            Ok(vec![Stage { program, input: Input::Pipe, output: Sink::Output, errors: Sink::Errors }])
+            Ok(vec![Stage { program, input: Input::Pipe, output: Sink::Output, errors: Sink::Errors, echoes_status: false }])
         }
         commands => commands.iter().enumerate().map(|(index, command)| stage(command, index == 0, line)).collect(),
     }
@@ -51,7 +56,10 @@ pub(super) fn stage(command: &Simple, is_first: bool, line: &str) -> Result<Stag
         Source::File(path) => Input::Files(vec![path.clone()]),
         Source::Document(document) => here_document(document, line),
     };
-    Ok(Stage { program, input, output: command.output.clone(), errors: command.errors.clone() })
+    let is_expanded = |word: &str| word.contains(STATUS) && !word.contains(['\'', '\\']);
+    let echoes_status =
+        matches!(program, Program::Echo(_)) && command.places.iter().filter_map(|place| line.get(place.clone())).any(is_expanded);
+    Ok(Stage { program, input, output: command.output.clone(), errors: command.errors.clone(), echoes_status })
 }
 
 fn here_document(document: &Document, line: &str) -> Input {

@@ -3,9 +3,10 @@
 //! Real controllers are faster than the start of kubectl, so each pipeline waits until everything that is due now has happened.
 
 use super::pipeline::Pipeline;
-use super::plan::{Plan, Stage};
-use super::program::World;
+use super::plan::{Plan, STATUS, Stage};
+use super::program::{Program, World};
 use super::syntax::When;
+use rollscope_api::hint::Hint;
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::Process;
 use std::collections::VecDeque;
@@ -16,11 +17,21 @@ pub(super) struct Sequence {
     rest: VecDeque<(When, Vec<Stage>)>,
     /// The exit status of the last pipeline that has ended, and when that was.
     last: Option<(i32, SimTime)>,
+    /// The exit status of the line before.
+    status_before: i32,
 }
 
 impl Sequence {
     pub(super) fn new(plan: Plan) -> Sequence {
-        Sequence { running: None, rest: plan.into(), last: None }
+        Sequence { running: None, rest: plan.into(), last: None, status_before: 0 }
+    }
+
+    /// Creates the sequence of a line that follows another. Fails if it needs that line's status, which is `None` while it runs.
+    pub(super) fn after(status: Option<i32>, plan: Plan) -> Result<Sequence, Hint> {
+        if status.is_none() && plan.first().is_some_and(|(_, stages)| stages.iter().any(|stage| stage.echoes_status)) {
+            return Err(Hint::new("the last command is still running: wait for it, or write {}", &[&"COMMAND; echo $?"]));
+        }
+        Ok(Sequence { status_before: status.unwrap_or_default(), ..Sequence::new(plan) })
     }
 
     /// Runs as far as it can go now. At the end, returns the exit status of the last pipeline that has run.
@@ -31,13 +42,18 @@ impl Sequence {
                 self.last = Some((pipeline.poll(world)?, now));
                 self.running = None;
             }
-            let exit = self.last.map_or(0, |(exit, _)| exit);
+            let exit = self.last.map_or(self.status_before, |(exit, _)| exit);
             let skipped = if exit == 0 { When::AfterFailure } else { When::AfterSuccess };
             while self.rest.pop_front_if(|(runs, _)| *runs == skipped).is_some() {}
             if !self.rest.is_empty() && self.last.is_some() && world.cluster.next_due() == Some(now) {
                 return None;
             }
-            let Some((_, stages)) = self.rest.pop_front() else { return Some(exit) };
+            let Some((_, mut stages)) = self.rest.pop_front() else { return Some(exit) };
+            for stage in stages.iter_mut().filter(|stage| stage.echoes_status) {
+                if let Program::Echo(text) = &mut stage.program {
+                    *text = text.replace(STATUS, &exit.to_string());
+                }
+            }
             self.running = Some(Pipeline::start(stages, world));
         }
     }

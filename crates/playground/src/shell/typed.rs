@@ -48,10 +48,19 @@ pub fn read_lines(text: &str) -> Result<Vec<String>, Unreadable> {
             return Err(fail(key("a backslash at the end of the line keeps nothing").into(), true));
         }
         check(&script, rest).map_err(|reason| fail(reason, false))?;
-        lines.extend(with_program(&script, &rest[..script.length]));
+        with_program(&script, &rest[..script.length]).into_iter().for_each(|line| add_line(&mut lines, line));
         rest = &rest[script.length..];
     }
     Ok(lines)
+}
+
+/// Lines do not wait for each other, so `echo $?` joins the line whose status it wants.
+fn add_line(lines: &mut Vec<String>, line: String) {
+    let can_go_on = |last: &&mut String| !last.contains(['\n', '#']) && !last.ends_with([';', '&']) && !last.starts_with("kubectl edit");
+    match lines.last_mut().filter(can_go_on).filter(|_| line.starts_with("echo ") && line.contains(super::plan::STATUS)) {
+        Some(last) => last.push_str(&format!("; {line}")),
+        None => lines.push(line),
+    }
 }
 
 /// Returns whether the first line of a text is a command or has a prompt. Skips comments and fences.

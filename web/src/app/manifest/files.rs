@@ -62,6 +62,7 @@ impl App {
     /// Returns the old draft and the name of its file. That file keeps the changes that were made in the editor.
     fn replace_draft(&mut self, file: Option<String>, text: String) -> (Option<String>, String) {
         let state = &mut self.manifest;
+        state.conversion = None;
         let (old_file, old) = (std::mem::replace(&mut state.files.in_editor, file), std::mem::replace(&mut state.draft, text));
         old_file.iter().for_each(|name| state.files.dropped.insert(name, old.as_str().into()));
         self.check_manifest();

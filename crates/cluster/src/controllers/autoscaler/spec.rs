@@ -49,9 +49,10 @@ impl<'a> AutoscalerSpec<'a> {
     }
 
     /// Returns the resource and key of the object to scale. Fails with the controller's message for other kinds than ours.
-    pub fn target(self) -> Result<(Resource, Key), String> {
+    pub fn target(self, release: Release) -> Result<(Resource, Key), String> {
         let text = |key: &str| self.spec.get("scaleTargetRef").map_or("", |target| target.text(key));
-        match (text("apiVersion").rsplit_once('/').map_or("", |(group, _)| group), text("kind")) {
+        let group = text("apiVersion").rsplit_once('/').map_or("", |(group, _)| group);
+        match (if group == "extensions" && release.has(Fact::BetaApis) { "apps" } else { group }, text("kind")) {
             ("apps", "Deployment") => Ok((Resource::Deployments, key(self.namespace, text("name")))),
             ("apps", "ReplicaSet") => Ok((Resource::ReplicaSets, key(self.namespace, text("name")))),
             ("apps", "StatefulSet") => Err(format!("statefulsets.apps {:?} not found", text("name"))),

@@ -70,7 +70,7 @@ impl Sync<'_, '_> {
     }
 
     fn find_target(&self) -> Result<(Resource, Object), String> {
-        let (resource, key) = self.spec.target()?;
+        let (resource, key) = self.spec.target(self.controller.release)?;
         let subresource = if self.has(Fact::AutoscalerNamesMissingTarget) { "." } else { "/scale." };
         let missing = || {
             ApiError::not_found(&resource.info().group_resource().replacen('.', subresource, 1), key.rsplit('/').next().unwrap_or_default())

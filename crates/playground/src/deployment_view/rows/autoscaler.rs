@@ -66,7 +66,7 @@ impl LoadDial {
 pub(crate) fn autoscaler_of<'a>(cluster: &'a Cluster, d: &Deployment) -> Option<(&'a Object, AutoscalerSpec<'a>)> {
     let all = cluster.store().list_in(Resource::HorizontalPodAutoscalers, &d.metadata.namespace);
     let mut all = all.filter_map(|autoscaler| Some((autoscaler, AutoscalerSpec::of(autoscaler)?)));
-    all.find(|(_, spec)| spec.target() == Ok((Resource::Deployments, d.metadata.key())))
+    all.find(|(_, spec)| spec.target(cluster.release()) == Ok((Resource::Deployments, d.metadata.key())))
 }
 
 pub(super) fn rows(cluster: &Cluster, d: &Deployment, language: Language) -> Option<[Row; 2]> {
