@@ -245,6 +245,7 @@ fn mistakes_in_the_structure_are_found() {
         ["## Which", "# Which", "\n# Which", "a lesson has one title: begin sections with ##"],
         ["# How does", "So:\n\n# How does", "\n# How does", "the title comes before everything else"],
         ["The new one does.", "##Next", "\n##Next", "a heading needs a space after ##"],
+        ["The new one does.", "##\u{a0}Next", "\n##\u{a0}Next", "the space after ## is a no-break space (U+00A0)"],
         ["The new one does.", "##", "\n##\n", "this heading is empty"],
         ["```yaml\n", "- [x] a\n- [ ] b\n\n```yaml\n", "\n- [x] a", "a question or a goal needs a heading with ##"],
         ["The new one does.", "End.\n\n- [x] a\n- [ ] b", "\n- [x] a", "each question and each goal needs a heading of its own, with ##"],
@@ -391,4 +392,12 @@ fn update_rewrites_only_what_commands_print() {
     let outcome = run(&wrong, &|_| true);
     assert_eq!(outcome.text, LESSON.replace("- [x] 5", "- [x] 7"));
     assert_eq!((outcome.mistakes.len(), outcome.differences.len()), (1, 3));
+}
+
+#[test]
+fn colour_codes_are_named_in_prose_and_in_commands() {
+    for plain in ["The new one does.", "$ @advance"] {
+        let mistakes = mistakes_in(&LESSON.replacen(plain, &format!("\u{1b}[32m{plain}"), 1));
+        assert!(mistakes[0].contains("has the colour codes of a terminal"), "{mistakes:?}");
+    }
 }

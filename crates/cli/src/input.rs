@@ -69,7 +69,7 @@ fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
 /// Returns the part of a link after the `#`, and `None` for the name of a file.
 fn fragment(source: &str) -> Option<&str> {
     let (address, fragment) = source.split_once('#').unwrap_or((source, ""));
-    (address.is_empty() || address.ends_with('/') && source.contains('#') || address.contains("://")).then_some(fragment)
+    ((address.is_empty() || address.ends_with('/')) && source.contains('#') || address.contains("://")).then_some(fragment)
 }
 
 impl Source {

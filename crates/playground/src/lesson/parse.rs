@@ -61,8 +61,25 @@ pub(super) fn parse_anyway(text: &str) -> Parsed {
     }
     reader.read();
     let mut parsed = reader.parsed;
+    parsed.note_colour_codes(text);
     parsed.mistakes.sort_by_key(|mistake| mistake.line);
     parsed
+}
+
+impl Parsed {
+    /// Editors hide colour codes, so any other message about their line would be puzzling.
+    fn note_colour_codes(&mut self, text: &str) {
+        let Some(line) = text.lines().position(|line| line.contains("\u{1b}[")).map(|index| index + 1) else { return };
+        let message = Hint::new("line {} has the colour codes of a terminal: remove them", &[&line]);
+        match self.mistakes.iter_mut().find(|mistake| mistake.line == line) {
+            Some(mistake) => mistake.message = message,
+            None => self.blemishes.push(Mistake { line, message }),
+        }
+    }
+}
+
+fn no_break_space(after: &str) -> Hint {
+    Hint::new("the space after {} is a no-break space (U+00A0)", &[&after])
 }
 
 /// Returns the line of an error in YAML that follows the line `fence`.
@@ -137,8 +154,10 @@ impl<'a> Reader<'a> {
                 Tag::List(_) if self.is_question(&inner) => self.read_question(&inner),
                 _ => {
                     let is_heading = |line: &str| matches!(tag, Tag::Paragraph) && line.starts_with("##");
-                    if let Some(index) = self.text[range.clone()].lines().position(is_heading) {
-                        self.fail(line + index, key("a heading needs a space after ##"));
+                    match self.text[range.clone()].lines().enumerate().find(|(_, line)| is_heading(line)) {
+                        Some((index, text)) if text.starts_with("##\u{a0}") => self.fail(line + index, no_break_space("##")),
+                        Some((index, _)) => self.fail(line + index, key("a heading needs a space after ##")),
+                        None => {}
                     }
                     self.read_text([(event, range)].into_iter().chain(inner));
                 }

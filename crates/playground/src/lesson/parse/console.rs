@@ -1,6 +1,6 @@
 //! Parses the commands of a block, each with what it prints.
 
-use super::without_place;
+use super::{no_break_space, without_place};
 use crate::command::Command;
 use crate::lesson::{Action, ConsoleCommand, Mistake};
 use crate::scenario::{parse_duration, parse_injection};
@@ -22,7 +22,7 @@ pub(super) fn parse_console(line: usize, content: &str) -> Result<Vec<ConsoleCom
                     Err(message) => return fail(line, message),
                 }
             }
-            _ if text.starts_with("$\u{a0}") => return fail(line, key("the space after $ is a no-break space (U+00A0)").into()),
+            _ if text.starts_with("$\u{a0}") => return fail(line, no_break_space("$")),
             _ if is_command_without_prompt(text) => return fail(line, key("a command begins with $ and a space").into()),
             (None, Some(command)) => command.output.push(text.trim_end().to_string()),
             (None, None) => return fail(line, key("a console block begins with $, a space and a command").into()),
