@@ -28,6 +28,7 @@ pub mod qos;
 pub mod quantity;
 pub mod release;
 pub mod replica_set;
+pub mod reported;
 pub mod schema;
 pub mod service;
 pub mod time;

@@ -15,21 +15,61 @@ pub fn no_labels() -> Rc<Labels> {
     EMPTY.with(Rc::clone)
 }
 
-/// An object's UID. Objects are numbered as they are created, so UIDs sort by age.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Uid(pub u64);
+/// An object's UID. Objects are numbered as they are created, so UIDs sort by age. Those from another cluster come before all of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Uid {
+    /// The halves of a UUID from another cluster, or `u64::MAX` and the number.
+    high: u64,
+    low: u64,
+}
+
+/// The end of the text of every numbered UID.
+const NUMBERED: &str = "-0000-4000-8000-000000000000";
+
+impl Default for Uid {
+    fn default() -> Uid {
+        Uid::numbered(0)
+    }
+}
 
 impl fmt::Display for Uid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:08x}-0000-4000-8000-000000000000", self.0)
+        let Uid { high, low } = *self;
+        if self.is_numbered() {
+            return write!(f, "{low:08x}{NUMBERED}");
+        }
+        write!(f, "{:08x}-{:04x}-{:04x}-{:04x}-{:012x}", high >> 32, (high >> 16) as u16, high as u16, low >> 48, low << 16 >> 16)
     }
 }
 
 impl Uid {
-    /// Parses the output of `Display`. Returns `None` for UIDs from other clusters.
+    pub const MIN: Uid = Uid::foreign(0, 0);
+    pub const MAX: Uid = Uid::numbered(u64::MAX);
+
+    pub const fn numbered(number: u64) -> Uid {
+        Uid { high: u64::MAX, low: number }
+    }
+
+    pub const fn foreign(high: u64, low: u64) -> Uid {
+        Uid { high, low }
+    }
+
+    pub fn is_numbered(self) -> bool {
+        self.high == u64::MAX
+    }
+
+    /// Returns the number, or the first 24 bits of a UID from another cluster.
+    pub fn number(self) -> u64 {
+        if self.is_numbered() { self.low } else { self.high >> 40 }
+    }
+
+    /// Returns `None` unless the text is a UUID.
     pub fn parse(text: &str) -> Option<Uid> {
-        let number = text.strip_suffix("-0000-4000-8000-000000000000")?;
-        u64::from_str_radix(number, 16).ok().map(Uid)
+        if let Some(number) = text.strip_suffix(NUMBERED) {
+            return u32::from_str_radix(number, 16).ok().map(|number| Uid::numbered(number.into()));
+        }
+        let bits = u128::from_str_radix(&text.replace('-', ""), 16).ok().filter(|_| text.split('-').map(str::len).eq([8, 4, 4, 4, 12]))?;
+        Some(Uid::foreign((bits >> 64) as u64, bits as u64)).filter(|uid| !uid.is_numbered())
     }
 }
 

@@ -18,6 +18,7 @@ pub mod references;
 pub mod resources;
 pub mod scheduler;
 pub mod service;
+pub mod snapshot;
 mod sort;
 pub mod time;
 mod timer_queue;

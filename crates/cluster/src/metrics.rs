@@ -36,6 +36,8 @@ pub struct Metrics {
     next_due: Option<SimTime>,
     taken_at: SimTime,
     loads: Vec<Rc<Load>>,
+    /// Pods outside all loads have no metrics. A snapshot does not say what they use, and zero would scale them down.
+    needs_load: bool,
     /// In order of UID.
     pods: Rc<[(Uid, PodMetrics)]>,
 }
@@ -67,6 +69,10 @@ impl Metrics {
         Metrics { next_due: are_served.then(|| SimTime::START + METRICS_PERIOD), ..Metrics::default() }
     }
 
+    pub(crate) fn resume(&mut self, now: SimTime, loads: impl Iterator<Item = Load>) {
+        (self.next_due, self.needs_load, self.loads) = (self.next_due.map(|_| now + METRICS_PERIOD), true, loads.map(Rc::new).collect());
+    }
+
     pub(crate) fn set_load(&mut self, load: &Load) {
         self.loads.retain(|other| (&other.namespace, &other.text) != (&load.namespace, &load.text));
         self.loads.push(Rc::new(load.clone()));
@@ -78,9 +84,10 @@ impl Metrics {
             return false;
         }
         let mut used: Vec<(&Pod, i64)> = kubelets.all_running_pods().map(|pod| (&**pod, 0)).collect();
+        let is_under = |load: &Load, pod: &Pod| pod.metadata.namespace == load.namespace && load.selector.matches(&pod.metadata.labels);
+        used.retain(|(pod, _)| !self.needs_load || self.loads.iter().any(|load| is_under(load, pod)));
         for load in &self.loads {
-            let shares =
-                |pod: &Pod| pod.is_ready() && pod.metadata.namespace == load.namespace && load.selector.matches(&pod.metadata.labels);
+            let shares = |pod: &Pod| pod.is_ready() && is_under(load, pod);
             let sharing: Vec<&mut i64> = used.iter_mut().filter(|(pod, _)| shares(pod)).map(|(_, cpu)| cpu).collect();
             let count = sharing.len() as i64;
             // The oldest Pods take what is left over: 500m on three Pods are 167m, 167m and 166m.

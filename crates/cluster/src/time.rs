@@ -53,7 +53,7 @@ impl SimTime {
 
     /// Converts from an API timestamp. Times before the start become the start.
     pub fn from_api(time: Time) -> SimTime {
-        SimTime(u64::try_from(time.since_zero()).unwrap_or(0) * 1_000_000_000)
+        SimTime(u64::try_from(time.since_zero()).unwrap_or(0).saturating_mul(1_000_000_000))
     }
 
     /// Sets the creation time of a new object to this moment.

@@ -180,7 +180,7 @@ impl Traffic {
     /// Asks the application of a Pod again.
     pub(crate) fn review(&mut self, pod: Uid, kubelets: &Kubelets, now: SimTime) {
         for Proxy { backends, counts, .. } in self.proxies.values_mut() {
-            for (_, backend) in backends.range_mut((pod, Uid(0))..=(pod, Uid(u64::MAX))) {
+            for (_, backend) in backends.range_mut((pod, Uid::MIN)..=(pod, Uid::MAX)) {
                 let (answer, changes_at) = kubelets.answer(&backend.endpoint, backend.port, now);
                 self.reviews.extend(changes_at.map(|at| (at, pod)));
                 if answer != backend.answer {
@@ -206,7 +206,7 @@ impl Traffic {
     /// Lets kube-proxy learn what is due, and begins new flows. Returns `None` if nothing was due, else whether a flow has changed.
     pub(crate) fn run_due(&mut self, kubelets: &Kubelets, now: SimTime) -> Option<bool> {
         self.next_due().filter(|&due| due <= now)?;
-        let mut pods: Vec<Uid> = self.reviews.extract_if(..=(now, Uid(u64::MAX)), |_| true).map(|(_, pod)| pod).collect();
+        let mut pods: Vec<Uid> = self.reviews.extract_if(..=(now, Uid::MAX), |_| true).map(|(_, pod)| pod).collect();
         for proxy in self.proxies.values_mut() {
             while let Some((_, place, backend)) = proxy.inbox.pop_front_if(|(due, ..)| *due <= now) {
                 backend.iter().for_each(|new| count(&mut proxy.counts, new, true));

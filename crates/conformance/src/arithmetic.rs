@@ -153,7 +153,7 @@ fn active_pods_with_ranks(input: &Json) -> Json {
 
 fn candidate(pod: &Json) -> Candidate {
     Candidate {
-        uid: Uid(u64::from_str_radix(text(pod, "uid"), 16).unwrap_or_default()),
+        uid: Uid::numbered(u64::from_str_radix(text(pod, "uid"), 16).unwrap_or_default()),
         assigned: !text(pod, "node").is_empty(),
         phase: match text(pod, "phase") {
             "Pending" => 0,

@@ -58,7 +58,7 @@ pub(super) fn deployment(input: &Json) -> Deployment {
 /// Converts a ReplicaSet of an input. Its index determines the UID, so that UIDs are unique.
 pub(super) fn replica_set((index, value): (usize, &Json)) -> ReplicaSet {
     let mut rs = ReplicaSet::from_value(&Value::default());
-    rs.metadata.uid = Uid(index as u64 + 1);
+    rs.metadata.uid = Uid::numbered(index as u64 + 1);
     rs.metadata.name = text(value, "name").into();
     rs.metadata.creation_timestamp = Some(Time(ZERO.0 + i64::from(int(value, "created"))));
     for (key, annotation) in [("desired", DESIRED_REPLICAS_ANNOTATION), ("max", MAX_REPLICAS_ANNOTATION), ("revision", REVISION_ANNOTATION)]

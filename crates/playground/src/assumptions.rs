@@ -23,7 +23,7 @@ use rollscope_cluster::object::{Object, Resource};
 use workload::Workload;
 
 /// The annotation of objects that only stand in for real ones, and the label of nodes that may be fitted to a manifest.
-pub(crate) const ASSUMED: &str = "rollscope.dev/assumed";
+pub(crate) use rollscope_cluster::snapshot::ASSUMED;
 
 /// Returns the cluster of a new experiment.
 pub fn healthy_cluster() -> ClusterConfig {

@@ -51,7 +51,7 @@ impl Branch {
     /// Creates a branch at time zero. All inputs are still to come.
     pub(crate) fn new(config: ClusterConfig, inputs: Vec<Input>) -> Branch {
         let shown = Simulation::new(&config);
-        let history = History::new(&shown);
+        let (history, start) = (History::new(&shown), config.start());
         Branch {
             config,
             inputs,
@@ -59,7 +59,7 @@ impl Branch {
             ahead: shown.clone(),
             ahead_changed: false,
             shown,
-            played_until: SimTime::START,
+            played_until: start,
             played_inputs: 0,
             forked_at: None,
             number: 1,
@@ -211,7 +211,7 @@ impl Branch {
     pub fn last_change(&self) -> SimTime {
         let step = self.history.steps_to_last_change().checked_sub(1).and_then(|index| self.history.steps.get(index));
         let input = self.inputs.last().map(|input| input.at);
-        step.map(|step| step.at).into_iter().chain(input).max().unwrap_or(SimTime::START)
+        step.map(|step| step.at).into_iter().chain(input).max().unwrap_or(self.config.start())
     }
 
     /// Returns when the last known event or action happens. Other changes count only if the cluster comes to rest.
@@ -219,7 +219,7 @@ impl Branch {
         let stop = self.history.last_stop().and_then(|stop| stop.steps.checked_sub(1)).and_then(|index| self.history.steps.get(index));
         let action = self.history.actions.last().and_then(|&index| self.history.steps.get(index));
         let change = self.comes_to_rest().then(|| self.last_change());
-        stop.into_iter().chain(action).map(|step| step.at).chain(change).max().unwrap_or(SimTime::START)
+        stop.into_iter().chain(action).map(|step| step.at).chain(change).max().unwrap_or(self.config.start())
     }
 
     /// Returns whether the whole future is explored and brings no more changes, and no more output of commands.

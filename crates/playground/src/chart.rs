@@ -215,7 +215,7 @@ pub struct ShownTime {
 /// Returns the time axis of a chart.
 pub fn time_axis(branch: &Branch, chart: &Chart, shown: &ShownTime) -> TimeAxis {
     let rollout = chart.starts.iter().rfind(|start| **start <= shown.looked_back_at);
-    let start = rollout.map_or(0, |start| start.saturating_sub(SHOWN_BEFORE_ROLLOUT) / 1_000 * 1_000);
+    let start = rollout.map_or(0, |start| start.saturating_sub(SHOWN_BEFORE_ROLLOUT) / 1_000 * 1_000).max(branch.config().start().millis());
     let actions = branch.actions().iter().map(|&action| branch.known_steps()[action].at.millis());
     let inputs = branch.inputs().iter().map(|input| input.at.millis());
     let mut changes: Vec<u64> = chart.times.iter().copied().chain(actions).chain(inputs).collect();

@@ -12,6 +12,7 @@ mod waits;
 
 use crate::deployment_view::{DeploymentView, ReplicaSetView};
 use crate::format::pod_count;
+use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
 use rollscope_cluster::trace::{Decision, Rule, Step};
 use rollscope_words::{Language, Part};
 use std::borrow::Borrow;
@@ -169,6 +170,11 @@ impl<'a> Writer<'a> {
 pub fn changes(step: &Step, deployments: &[DeploymentView], language: Language) -> Vec<WhyDecision> {
     let explained = explain_all(step, Writer { deployments, language }).into_iter();
     explained.filter(|(kind, _)| *kind == Kind::Change).map(|(_, decision)| decision).collect()
+}
+
+/// Explains one decision of the Deployment controller that no step has recorded, with the full names of ReplicaSets.
+pub fn calculation(decision: &DeploymentDecision, language: Language) -> Vec<CalculationRow> {
+    deployment::explain(decision, Writer { deployments: &[], language }).map(|explanation| explanation.calculation).unwrap_or_default()
 }
 
 fn explain_all(step: &Step, writer: Writer<'_>) -> Vec<(Kind, WhyDecision)> {

@@ -4,10 +4,13 @@ use rollscope_cluster::time::SimTime;
 use rollscope_words::Language;
 use std::time::Duration;
 
-/// Formats a time as `1:53`, or as `1:02:03` after the first hour.
+/// Formats a time as `1:53`, or as `1:02:03` after the first hour. A cluster from a dump has real dates, and shows the time of day in UTC.
 pub fn clock(at: SimTime) -> String {
     let seconds = at.seconds();
     let (hours, minutes, seconds) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
+    if hours >= 366 * 24 {
+        return format!("{:02}:{minutes:02}:{seconds:02}", hours % 24);
+    }
     if hours == 0 { format!("{minutes}:{seconds:02}") } else { format!("{hours}:{minutes:02}:{seconds:02}") }
 }
 

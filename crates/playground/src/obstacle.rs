@@ -140,7 +140,7 @@ fn of_container(container: &Container, cluster: &Cluster) -> Option<Obstacle> {
     if status.ready {
         return None;
     }
-    let (image, name) = (cluster.kubelets().image_behaviour(&spec.image), spec.name.clone());
+    let (image, name) = (cluster.kubelets().behaviour_of(container), spec.name.clone());
     match status.state {
         ContainerState::Waiting { reason: "ErrImagePull" | "ImagePullBackOff", .. } if !image.pull_fails => return None,
         ContainerState::Waiting { reason: "InvalidImageName", .. } => return Some(Obstacle::InvalidImage { image: spec.image.clone() }),
@@ -184,6 +184,7 @@ fn describe_refusal(refusal: &Refusal, language: Language) -> String {
         Filter::ClaimInUse => language.word("its claim is ReadWriteOncePod, and another Pod uses it"),
         Filter::SpreadLabel => language.word("no node has the topologyKey of its spread constraint"),
         Filter::Spread => language.word("its spread constraint rules out every node"),
+        Filter::Reported => language.word("the real scheduler has found no node for it"),
         Filter::PodAffinity => language.word("no node has the Pod that its affinity asks for"),
         Filter::PodAntiAffinity | Filter::OthersAntiAffinity => language.word("anti-affinity rules out every node"),
     };

@@ -56,7 +56,7 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    /// Creates a cluster at time zero and runs it until nothing more is due at that time.
+    /// Creates a cluster at time zero and runs it until nothing more is due at that time. One from a snapshot starts as it is.
     pub fn new(config: &ClusterConfig) -> Simulation {
         let cluster = Cluster::new(config);
         let mut simulation = Simulation {
@@ -69,7 +69,11 @@ impl Simulation {
             limits: config.limits,
             meter: Meter::default(),
         };
-        while simulation.step(SimTime::START).is_some() {}
+        if config.snapshot.is_some() {
+            simulation.meter.count_writes(&simulation.cluster.store().as_creations(), &simulation.cluster);
+        } else {
+            while simulation.step(SimTime::START).is_some() {}
+        }
         simulation
     }
 

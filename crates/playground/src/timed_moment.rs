@@ -47,7 +47,7 @@ impl Branch {
     pub fn timed_moment(&self) -> TimedMoment {
         let (now, here) = (self.now(), self.moment());
         if self.next_due().is_none_or(|due| due > now) {
-            let last_step = self.steps().last().map_or(SimTime::START, |step| step.at);
+            let last_step = self.steps().last().map_or(self.config().start(), |step| step.at);
             let last = self.done().last().map_or(last_step, |(input, _)| input.at.max(last_step));
             let rounded = [now.seconds() * 1_000, now.millis()].map(SimTime::from_millis);
             return TimedMoment { at: rounded.into_iter().find(|time| *time >= last).unwrap_or(now), within: None };

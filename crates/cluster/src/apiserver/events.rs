@@ -54,7 +54,7 @@ impl NewEvent {
 
     /// Returns a number that is the same for all repetitions of an Event.
     fn hash(&self) -> u64 {
-        let mut hasher = FnvHasher::with_key(self.object.uid.0);
+        let mut hasher = FnvHasher::with_key(self.object.uid.number());
         hasher.write(self.message.as_bytes());
         hasher.finish()
     }

@@ -14,8 +14,9 @@ mod limit_range;
 mod namespaces;
 pub mod patch;
 pub(crate) mod pods;
-mod quota;
+pub(crate) mod quota;
 pub mod request;
+mod resume;
 pub(crate) mod scale;
 mod service_addresses;
 pub mod store;
@@ -49,6 +50,7 @@ pub(crate) struct ApiServer {
     pod_specs: PreparedSpecs,
     event_names: EventNames,
     usage: quota::Usage,
+    reported_refusals: Vec<Rc<resume::ReportedRefusal>>,
 }
 
 /// A position in the log of changes: the resource version of the last one that was read.

@@ -33,12 +33,12 @@ pub(crate) struct PreparedSpecs {
 }
 
 #[derive(Debug)]
-struct Prepared {
+pub(super) struct Prepared {
     given: Rc<PodSpec>,
     labels: Rc<Labels>,
     /// The LimitRanges that applied.
     limits: Vec<Object>,
-    spec: Rc<PodSpec>,
+    pub(super) spec: Rc<PodSpec>,
     errors: Vec<FieldError>,
 }
 
@@ -47,7 +47,7 @@ impl PreparedSpecs {
 
     /// Applies the defaults that only Pods have, those of LimitRanges and the default tolerations, and validates the result. A template's
     /// spec may contain fields that are invalid in a Pod.
-    fn prepare(&mut self, release: Release, pod: &Pod, limits: Vec<Object>) -> Rc<Prepared> {
+    pub(super) fn prepare(&mut self, release: Release, pod: &Pod, limits: Vec<Object>) -> Rc<Prepared> {
         let (given, labels) = (pod.spec.clone(), pod.metadata.labels.clone());
         if let Some(known) = self.latest.iter().find(|known| known.given == given && known.labels == labels && known.limits == limits) {
             return known.clone();
@@ -100,6 +100,7 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     }
     let mut limits = Vec::new();
     if server.is_detailed {
+        server.repeat_refusal(&pod)?;
         admission::admit_references(&server.store, &pod)?;
         admission::name_default_account(&mut pod);
         limits.extend(server.store.list_in(Resource::LimitRanges, &namespace).cloned());

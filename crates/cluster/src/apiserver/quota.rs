@@ -21,20 +21,45 @@ use std::rc::Rc;
 /// If a quota limits one of these, every container must specify it. Sorted.
 const MANDATORY: [&str; 6] = ["cpu", "limits.cpu", "limits.memory", "memory", "requests.cpu", "requests.memory"];
 
-/// The usage of all Pods that have not ended, for each namespace that has had a quota. Terminating Pods count.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Usage(BTreeMap<EcoString, ResourceList>);
+pub(super) struct Usage {
+    /// The usage of all Pods that have not ended, for each namespace that has had a quota. Terminating Pods count.
+    of_pods: BTreeMap<EcoString, ResourceList>,
+    /// The usage that a quota of a snapshot has counted beyond that of the Pods in it, by the key of the quota.
+    unseen: BTreeMap<EcoString, ResourceList>,
+}
 
 impl Usage {
+    /// Takes over the usage in the status of each quota.
+    pub(super) fn resume(&mut self, store: &Store) {
+        for quota in store.list(Resource::ResourceQuotas) {
+            let namespace = &quota.metadata().namespace;
+            let of_pods = self.of_pods.entry(namespace.clone()).or_insert_with(|| namespace_usage(store, namespace));
+            let mut unseen = resource_list(quota.as_unstructured().and_then(|quota| quota.at_path(&["status", "used"])));
+            unseen.iter_mut().for_each(|(name, amount)| of_pods.get(name).into_iter().for_each(|seen| amount.sub(seen)));
+            self.unseen.insert(quota.metadata().key(), unseen);
+        }
+    }
+
+    pub(super) fn add_unseen(&mut self, quota: EcoString, amounts: &ResourceList) {
+        add_all(self.unseen.entry(quota).or_default(), amounts);
+    }
+
+    fn counted_by(&self, quota: &Object) -> ResourceList {
+        let mut used = self.of_pods.get(&quota.metadata().namespace).cloned().unwrap_or_default();
+        self.unseen.get(&quota.metadata().key()).into_iter().for_each(|unseen| add_all(&mut used, unseen));
+        used
+    }
+
     /// `store` is the state after the change.
     pub(super) fn follow(&mut self, store: &Store, change: &Change) {
         let Some(object) = change.new.as_ref().or(change.old.as_ref()) else { return };
         let namespace = &object.metadata().namespace;
         if change.resource == Resource::ResourceQuotas {
-            self.0.entry(namespace.clone()).or_insert_with(|| namespace_usage(store, namespace));
+            self.of_pods.entry(namespace.clone()).or_insert_with(|| namespace_usage(store, namespace));
         }
         let [old, new] = [&change.old, &change.new].map(|object| object.as_ref()?.as_pod().filter(|pod| !pod.has_ended()));
-        let Some(used) = self.0.get_mut(namespace).filter(|_| old.map(|pod| &pod.spec) != new.map(|pod| &pod.spec)) else { return };
+        let Some(used) = self.of_pods.get_mut(namespace).filter(|_| old.map(|pod| &pod.spec) != new.map(|pod| &pod.spec)) else { return };
         for (name, amount) in old.map(|pod| pod_usage(pod)).unwrap_or_default() {
             used.entry(name).and_modify(|sum| sum.sub(&amount));
         }
@@ -45,11 +70,14 @@ impl Usage {
 /// Fails with Forbidden if the Pod exceeds a quota of its namespace, or does not say how much it needs of what a quota limits.
 pub(super) fn admit_pod(server: &ApiServer, pod: &Pod) -> Result<(), ApiError> {
     let namespace = &pod.metadata.namespace;
-    let Some(used) = server.usage.0.get(namespace) else { return Ok(()) };
+    if !server.usage.of_pods.contains_key(namespace) {
+        return Ok(());
+    }
     let limits = |quota: &Object| resource_list(quota.as_unstructured().and_then(|quota| quota.at_path(&["spec", "hard"])));
-    let quotas = server.store.list_in(Resource::ResourceQuotas, namespace).map(|quota| (&quota.metadata().name, limits(quota)));
-    let quotas: Vec<(&EcoString, ResourceList)> = quotas.collect();
-    for (name, hard) in &quotas {
+    let quotas = server.store.list_in(Resource::ResourceQuotas, namespace).map(|quota| (quota, limits(quota)));
+    let quotas: Vec<(&Object, ResourceList)> = quotas.collect();
+    for (quota, hard) in &quotas {
+        let name = &quota.metadata().name;
         let missing = unspecified(pod.spec.value(), hard);
         if !missing.is_empty() {
             let message = format!("failed quota: {name}: must specify {}", missing.join("; "));
@@ -57,7 +85,8 @@ pub(super) fn admit_pod(server: &ApiServer, pod: &Pod) -> Result<(), ApiError> {
         }
     }
     let requested = pod_usage(pod);
-    for (name, hard) in quotas {
+    for (quota, hard) in quotas {
+        let (name, used) = (&quota.metadata().name, &server.usage.counted_by(quota));
         let over = exceeded(&requested, used, &hard);
         if over.is_empty() {
             continue;
@@ -78,12 +107,12 @@ pub(super) fn admit_pod(server: &ApiServer, pod: &Pod) -> Result<(), ApiError> {
 pub(super) fn with_usage(server: &ApiServer, quota: &Object) -> Object {
     let Object::Unstructured(stored) = quota else { return quota.clone() };
     let (namespace, mut stored) = (&stored.metadata.namespace, Unstructured::clone(stored));
-    let of_pods = server.usage.0.get(namespace);
+    let of_pods = server.usage.counted_by(quota);
     for (name, limit) in resource_list(stored.value.at_path(&["spec", "hard"])) {
         let counted =
             RESOURCES.iter().find(|info| info.group_resource() == name.trim_start_matches("count/") && info.resource != Resource::Pods);
         let count = counted.map_or(0, |info| server.store.list_in(info.resource, namespace).count());
-        let used = of_pods.and_then(|used| used.get(&name)).map_or_else(|| count.to_string(), Quantity::canonical);
+        let used = of_pods.get(&name).map_or_else(|| count.to_string(), Quantity::canonical);
         stored.value.entry("status").entry("hard").set(&name, Value::from(limit.canonical()));
         stored.value.entry("status").entry("used").set(&name, Value::from(used));
     }
@@ -130,7 +159,7 @@ fn namespace_usage(store: &Store, namespace: &str) -> ResourceList {
 }
 
 /// Returns what a Pod counts for in quotas. Models `PodUsageFunc` and `podComputeUsageHelper`.
-fn pod_usage(pod: &Pod) -> ResourceList {
+pub(crate) fn pod_usage(pod: &Pod) -> ResourceList {
     let spec = pod.spec.value();
     let one = Quantity::new(1, Format::DecimalSI);
     let mut usage = ResourceList::from([("count/pods".to_string(), one.clone()), ("pods".to_string(), one)]);

@@ -7,7 +7,7 @@ use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
 use rollscope_api::node::Node;
-use rollscope_api::pod::Pod;
+use rollscope_api::pod::{Pod, PodSpec};
 use rollscope_api::replica_set::ReplicaSet;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -117,6 +117,29 @@ impl Store {
         self.list(Resource::Nodes).filter_map(Node::of)
     }
 
+    /// Returns the UID of a Pod's Deployment, and the spec in the template of its ReplicaSet.
+    pub fn origin_of(&self, pod: &Pod) -> Option<(Uid, &Rc<PodSpec>)> {
+        let replica_set = self.replica_set(&key(&pod.metadata.namespace, &pod.metadata.controller_of()?.name))?;
+        Some((replica_set.metadata.controller_of()?.uid, &replica_set.spec.template.spec))
+    }
+
+    /// Returns a creation for each object, as a component sees them when it starts.
+    pub fn as_creations(&self) -> Vec<Change> {
+        let of = |resource| self.list(resource).map(move |object| Change { resource, old: None, new: Some(object.clone()) });
+        RESOURCES.iter().flat_map(|info| of(info.resource)).collect()
+    }
+
+    /// Stores objects that have their UIDs, keys and resource versions already.
+    pub(super) fn load(&mut self, objects: Vec<(Resource, Object)>) {
+        for (resource, object) in objects {
+            let metadata = object.metadata();
+            self.resource_version = self.resource_version.max(metadata.resource_version);
+            let uids = metadata.owner_references.iter().map(|owner| owner.uid).chain([metadata.uid]);
+            self.created = uids.filter(|uid| uid.is_numbered()).map(Uid::number).fold(self.created, u64::max);
+            self.tables[resource as usize].insert(metadata.key(), object);
+        }
+    }
+
     /// Creates or updates an object, or deletes it if `new` is `None`.
     ///
     /// Assigns the UID and key of a new object and the resource version of every object written. The `old` object of a deletion has
@@ -137,7 +160,7 @@ impl Store {
             Entry::Vacant(entry) => {
                 self.created += 1;
                 let metadata = new.metadata_mut();
-                (metadata.uid, metadata.stored_key) = (Uid(self.created), entry.key().clone());
+                (metadata.uid, metadata.stored_key) = (Uid::numbered(self.created), entry.key().clone());
                 entry.insert(new.clone());
                 None
             }

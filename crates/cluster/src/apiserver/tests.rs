@@ -206,13 +206,13 @@ fn propagation_determines_the_finalizer() {
         assert_eq!(at(&object, "metadata.generation"), &Value::from(2));
     }
     let mut cluster = with_web();
-    let other = DeleteOptions { uid: Some(Uid(999)), ..DeleteOptions::default() };
+    let other = DeleteOptions { uid: Some(Uid::numbered(999)), ..DeleteOptions::default() };
     assert_eq!(
         error_message(cluster.api_delete(Resource::Deployments, "default", "web", &other)),
         format!(
             "Operation cannot be fulfilled on Deployment.apps \"web\": the UID in the precondition ({}) does not match the UID in record ({}). \
              The object might have been deleted and then recreated",
-            Uid(999),
+            Uid::numbered(999),
             at(&web(&cluster), "metadata.uid").as_str().unwrap_or_default()
         )
     );

@@ -1,11 +1,14 @@
 //! The description from which a cluster is created.
 
 use crate::kubelet::{ImageBehaviour, MainContainer};
+use crate::snapshot::Snapshot;
+use crate::time::SimTime;
 use rollscope_api::limits::Limits;
 use rollscope_api::meta::Labels;
 use rollscope_api::node::{ResourceList, Taint};
 use rollscope_api::release::Release;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::time::Duration;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -32,6 +35,8 @@ pub struct ClusterConfig {
     pub seed: u64,
     /// Scenario files do not have them: they depend on where a scenario runs.
     pub limits: Limits,
+    /// The objects and the time with which the cluster starts. It then has their nodes, and none of its own.
+    pub snapshot: Option<Rc<Snapshot>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -55,6 +60,24 @@ pub struct NodeGroup {
 }
 
 impl ClusterConfig {
+    /// Returns the description of a cluster that goes on from a snapshot.
+    pub fn of_snapshot(snapshot: Rc<Snapshot>) -> ClusterConfig {
+        ClusterConfig {
+            nodes: snapshot.nodes().count() as u32,
+            kubelet: KubeletModel::Detailed,
+            init_containers: Some(Duration::ZERO),
+            main_container: MainContainer::Named,
+            metrics: snapshot.workloads.iter().any(|workload| snapshot.autoscaler_of(workload).is_some()),
+            snapshot: Some(snapshot),
+            ..ClusterConfig::default()
+        }
+    }
+
+    /// Returns the time at which the cluster starts.
+    pub fn start(&self) -> SimTime {
+        self.snapshot.as_ref().map_or(SimTime::START, |snapshot| snapshot.start())
+    }
+
     /// Replaces the nodes.
     pub fn with_node_groups(self, node_groups: Vec<NodeGroup>) -> ClusterConfig {
         ClusterConfig { nodes: node_groups.iter().map(|group| group.count).sum(), node_groups, ..self }
@@ -66,7 +89,7 @@ impl ClusterConfig {
 
     /// Returns whether the scheduler filters and scores nodes.
     pub fn has_capacity(&self) -> bool {
-        !self.node_groups.is_empty()
+        self.snapshot.as_ref().map_or(!self.node_groups.is_empty(), |snapshot| snapshot.has_capacity)
     }
 }
 
@@ -85,6 +108,7 @@ impl Default for ClusterConfig {
             metrics: false,
             seed: 0,
             limits: Limits::HERE,
+            snapshot: None,
         }
     }
 }

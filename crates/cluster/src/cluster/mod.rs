@@ -5,6 +5,7 @@ mod fingerprint;
 mod inject;
 mod instant;
 mod requests;
+mod resume;
 
 pub use config::{ClusterConfig, KubeletModel, NodeGroup};
 
@@ -54,9 +55,10 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Creates a cluster at time zero with its nodes and namespaces.
+    /// Creates a cluster at time zero with its nodes and namespaces, or at the time of a snapshot with its objects.
     pub fn new(config: &ClusterConfig) -> Cluster {
-        let server = ApiServer::new(config.release, config.is_detailed());
+        let mut server = ApiServer::new(config.release, config.is_detailed());
+        config.snapshot.iter().for_each(|snapshot| server.load(snapshot));
         let mut cluster = Cluster {
             context_namespace: String::new(),
             objects_read: Cell::default(),
@@ -75,8 +77,13 @@ impl Cluster {
             traffic: Traffic::default(),
             server,
         };
-        cluster.server.create_namespaces(config.nodes_fail);
-        cluster.kubelets.register_nodes(config, &mut KubeletClient::new(&mut cluster.server));
+        match &config.snapshot {
+            Some(snapshot) => cluster.resume(snapshot),
+            None => {
+                cluster.server.create_namespaces(config.nodes_fail);
+                cluster.kubelets.register_nodes(config, &mut KubeletClient::new(&mut cluster.server));
+            }
+        }
         cluster.publish();
         cluster.take_changes();
         cluster

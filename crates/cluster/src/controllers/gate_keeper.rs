@@ -9,6 +9,7 @@ use ecow::EcoString;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::time::Duration;
 
 #[derive(Clone, Debug, Default)]
@@ -35,6 +36,17 @@ impl GateKeeper {
         pods.filter(|pod| has_ready_containers(pod)).for_each(|pod| self.plan(pod, now));
     }
 
+    /// Sets the delay of a gate that has opened in a snapshot. For Pods that already wait, it counts from when their containers were ready.
+    pub(crate) fn resume(&mut self, gate: &EcoString, delay: Duration, pods: &[Rc<Pod>], now: SimTime) {
+        self.delays.insert(gate.clone(), Some(delay));
+        for pod in pods.iter().filter(|pod| pod.status.gate(gate) != Some(true) && pod.spec.readiness_gates().any(|own| own == gate)) {
+            let since = pod.status.condition("ContainersReady").filter(|it| it.status).and_then(|it| it.last_transition_time);
+            if let Some(since) = since.map(SimTime::from_api) {
+                self.openings.schedule((since + delay).max(now), 0, (pod.metadata.uid, gate.clone()));
+            }
+        }
+    }
+
     pub(crate) fn on_change(&mut self, change: &Change, now: SimTime) {
         if let (Some(old), Some(new)) = change.of::<Pod>()
             && !self.delays.is_empty()
@@ -57,7 +69,7 @@ impl GateKeeper {
     fn plan(&mut self, pod: &Pod, now: SimTime) {
         for gate in pod.spec.readiness_gates().filter(|gate| pod.status.gate(gate).is_none()) {
             if let Some(delay) = self.delay(gate) {
-                self.openings.schedule(now + delay, pod.metadata.uid.0 as i64, (pod.metadata.uid, gate.into()));
+                self.openings.schedule(now + delay, pod.metadata.uid.number() as i64, (pod.metadata.uid, gate.into()));
             }
         }
     }

@@ -23,7 +23,8 @@ const HEALTHY: [[&str; 4]; 4] = [
 pub(super) struct Heartbeats {
     /// Heartbeats are only sent if nodes can fail.
     are_sent: bool,
-    nodes: u32,
+    /// In order of number.
+    names: Rc<Vec<String>>,
     down: BTreeSet<String>,
     /// The next heartbeats, with the numbers of their nodes.
     timers: TimerQueue<(u32, Heartbeat)>,
@@ -41,7 +42,7 @@ impl Heartbeats {
     }
 
     pub(super) fn node_names(&self) -> Vec<String> {
-        (1..=self.nodes).map(node_name).collect()
+        self.names.to_vec()
     }
 
     pub(super) fn is_down(&self, node: &str) -> bool {
@@ -50,8 +51,9 @@ impl Heartbeats {
 
     /// Creates the next node, which is Ready.
     pub(super) fn register(&mut self, group: Option<&NodeGroup>, client: &mut KubeletClient<'_>) {
-        self.nodes += 1;
-        let (number, name, now) = (self.nodes, node_name(self.nodes), client.now().api());
+        let number = self.names.len() as u32 + 1;
+        let (name, now) = (format!("node-{number}"), client.now().api());
+        Rc::make_mut(&mut self.names).push(name.clone());
         let mut metadata = ObjectMeta { name: name.as_str().into(), creation_timestamp: Some(now), ..ObjectMeta::default() };
         metadata.label("kubernetes.io/hostname", name.as_str());
         for prefix in ["kubernetes.io"].into_iter().chain(self.are_sent.then_some("beta.kubernetes.io")) {
@@ -69,17 +71,31 @@ impl Heartbeats {
         }
     }
 
+    /// Takes over a node of a snapshot. It is down unless it is Ready.
+    pub(super) fn adopt(&mut self, node: &Node, client: &mut KubeletClient<'_>) {
+        let name = node.metadata.name.to_string();
+        Rc::make_mut(&mut self.names).push(name.clone());
+        if self.are_sent {
+            client.create_lease(&name);
+        }
+        if !node.is_ready() {
+            self.down.insert(name);
+        } else if self.are_sent {
+            self.timers.schedule(client.now(), 0, (self.names.len() as u32, Heartbeat::Lease));
+        }
+    }
+
     /// Changes the node with this number, or registers it if it is the next one.
     pub(super) fn describe(&mut self, number: u32, group: &NodeGroup, client: &mut KubeletClient<'_>) {
-        match number <= self.nodes {
-            true => client.update_node_status(&node_name(number), |node| equip(node, group)),
-            false => self.register(Some(group), client),
+        match self.names.get(number as usize - 1) {
+            Some(name) => client.update_node_status(name, |node| equip(node, group)),
+            None => self.register(Some(group), client),
         }
     }
 
     /// Returns whether the node exists and was in the other state.
     pub(super) fn set_down(&mut self, node: &str, down: bool, client: &mut KubeletClient<'_>) -> bool {
-        let Some(number) = (1..=self.nodes).find(|&number| node_name(number) == node) else { return false };
+        let Some(number) = self.names.iter().position(|name| name == node).map(|index| index as u32 + 1) else { return false };
         if down {
             self.timers.cancel(|&(other, _)| other == number);
             return self.down.insert(node.to_string());
@@ -112,14 +128,14 @@ impl Heartbeats {
 
     /// Sends one heartbeat and schedules the next one of its kind.
     fn send(&mut self, number: u32, heartbeat: Heartbeat, client: &mut KubeletClient<'_>) {
-        let (name, now) = (node_name(number), client.now());
+        let (name, now) = (&self.names[number as usize - 1], client.now());
         let period_seconds = match heartbeat {
             Heartbeat::Lease => {
-                client.renew_lease(&name);
+                client.renew_lease(name);
                 10
             }
             Heartbeat::Status => {
-                client.update_node_status(&name, |node| {
+                client.update_node_status(name, |node| {
                     node.conditions = HEALTHY.map(|healthy| condition(healthy, node.condition(healthy[0]), now.api())).into();
                 });
                 300
@@ -134,10 +150,6 @@ fn equip(node: &mut Node, group: &NodeGroup) {
     node.taints.retain(|taint| !group.taints.iter().any(|other| (&other.key, &other.effect) == (&taint.key, &taint.effect)));
     node.taints.extend_from_slice(&group.taints);
     node.capacity = Rc::new(group.capacity.clone());
-}
-
-fn node_name(number: u32) -> String {
-    format!("node-{number}")
 }
 
 fn condition(texts: [&str; 4], before: Option<&NodeCondition>, now: Time) -> NodeCondition {

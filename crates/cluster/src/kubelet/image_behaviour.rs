@@ -64,6 +64,8 @@ pub struct ImageBehaviour {
     pub warm_up: Option<WarmUp>,
     /// The memory that a Pod with this main image uses, always the same.
     pub memory_bytes: i64,
+    /// `ready` was measured on real Pods, from their binding on. It includes their probes, so these pass and do not add to it.
+    pub is_observed: bool,
 }
 
 /// CPU that a Pod uses besides its load, from the start of each run.
@@ -125,6 +127,7 @@ impl Default for ImageBehaviour {
             terminate: second,
             warm_up: None,
             memory_bytes: 0,
+            is_observed: false,
         }
     }
 }

@@ -20,6 +20,7 @@ pub use main_container::MainContainer;
 use crate::apiserver::Watch;
 use crate::apiserver::clients::KubeletClient;
 use crate::cluster::{ClusterConfig, NodeGroup};
+use crate::snapshot::Snapshot;
 use crate::time::SimTime;
 use detailed::DetailedPods;
 use ecow::EcoString;
@@ -110,6 +111,11 @@ impl Kubelets {
         ImageBehaviour::clone(&self.images.behaviour(image))
     }
 
+    /// Returns how a container behaves from its next start on. After a snapshot, this may depend on more than its image.
+    pub fn behaviour_of(&self, container: &Container) -> Rc<ImageBehaviour> {
+        container.behaviour(&self.images)
+    }
+
     /// Returns whether any Pod was created whose behaviour this image determines.
     pub fn has_had_pods_of(&self, image: &str) -> bool {
         self.images.has_had_pods(image)
@@ -143,6 +149,14 @@ impl Kubelets {
         match config.has_capacity() {
             true => self.describe_nodes(&config.node_groups, client),
             false => (0..config.nodes).for_each(|_| self.heartbeats.register(None, client)),
+        }
+    }
+
+    /// Takes over the nodes and Pods of a snapshot, without writing to them.
+    pub(crate) fn resume(&mut self, snapshot: &Snapshot, client: &mut KubeletClient<'_>) {
+        snapshot.nodes().for_each(|node| self.heartbeats.adopt(node, client));
+        if let Pods::Detailed(pods) = &mut self.pods {
+            pods.adopt(snapshot, &mut Host { nodes: &self.heartbeats, images: &mut self.images, client });
         }
     }
 

@@ -9,6 +9,7 @@ mod needs;
 mod occupancy;
 mod placement;
 mod refusals;
+mod reported;
 mod retry;
 mod scores;
 
@@ -52,6 +53,7 @@ pub struct Scheduler {
     refusal_events: RefusalEvents,
     placements: BTreeMap<Uid, Rc<Placement>>,
     verdicts: u64,
+    reported: Vec<Rc<reported::ReportedRefusal>>,
 }
 
 impl Scheduler {
@@ -86,6 +88,7 @@ impl Scheduler {
             refusal_events,
             placements,
             verdicts: 0,
+            reported: Vec::new(),
         }
     }
 
@@ -98,7 +101,7 @@ impl Scheduler {
         let Some(waiting) = self.unbound.get_mut(&turn.pod) else { return true };
         waiting.is_due = false;
         let (pod, needs) = (waiting.pod.clone(), waiting.needs.clone());
-        let node = if self.has_capacity { None } else { self.next_in_turn(&pod, &needs) };
+        let node = if self.has_capacity || !self.reported.is_empty() { None } else { self.next_in_turn(&pod, &needs) };
         self.verdicts += if node.is_none() { self.nodes.len() as u64 } else { 0 };
         match node {
             Some(node) => self.bind(&pod, node, client),
@@ -145,6 +148,8 @@ impl Scheduler {
         let occupancy = self.occupancy.get_or_insert_with(|| Occupancy::of(store.pods(), &self.nodes, &mut self.known_needs));
         let candidate = Candidate { pod, needs, nodes: &self.nodes, occupancy, store };
         let mut placement = candidate.filter(self.has_capacity, self.checks_claims, now);
+        let reported =
+            self.reported.iter().filter_map(|refusal| refusal.apply(&candidate, &mut placement)).fold(None, |_, last| Some(last.clone()));
         if self.has_capacity {
             scores::add(&candidate, &mut placement.verdicts);
         }
@@ -153,7 +158,7 @@ impl Scheduler {
             in_turn.rev().filter_map(|index| Some((index, placement.verdicts[index].1.scores()?.total()))).max_by_key(|&(_, total)| total);
         match best {
             Some((node, _)) => self.bind(pod, node, client),
-            None => self.refuse(pod, &placement, client),
+            None => self.refuse(pod, &placement, reported.unwrap_or_else(|| placement.message(client.release())), client),
         }
         if best.is_none() || self.has_capacity {
             self.placements.insert(pod.metadata.uid, Rc::new(placement));
@@ -171,8 +176,7 @@ impl Scheduler {
         }
     }
 
-    fn refuse(&mut self, pod: &Pod, placement: &Placement, client: &mut SchedulerClient<'_>) {
-        let message = placement.message(client.release());
+    fn refuse(&mut self, pod: &Pod, placement: &Placement, message: EcoString, client: &mut SchedulerClient<'_>) {
         client.mark_unschedulable(pod, &message);
         self.refusal_events.record(pod, message, client);
         if let Some(waiting) = self.unbound.get_mut(&pod.metadata.uid) {

@@ -47,6 +47,8 @@ pub enum Filter {
     PodAntiAffinity,
     /// The required anti-affinity of a Pod that is there.
     OthersAntiAffinity,
+    /// The scheduler of a snapshot has refused a Pod like this one, for a reason that the objects do not show.
+    Reported,
 }
 
 /// The points of a node, each from 0 to 100. All are 0 if it is the only one that is fit.
@@ -108,6 +110,7 @@ impl Refusal {
             }
             Filter::SpreadLabel => "node(s) didn't match pod topology spread constraints (missing required label)",
             Filter::Spread => "node(s) didn't match pod topology spread constraints",
+            Filter::Reported => "node(s) were ruled out by the real scheduler",
             Filter::PodAffinity => "node(s) didn't match pod affinity rules",
             Filter::PodAntiAffinity => "node(s) didn't match pod anti-affinity rules",
             Filter::OthersAntiAffinity => "node(s) didn't satisfy existing pods anti-affinity rules",

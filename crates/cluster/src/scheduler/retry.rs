@@ -87,7 +87,7 @@ impl Waiting {
         let all_match = |terms: &[Term], pod: Option<&Pod>| pod.is_some_and(|pod| Term::all_match(terms, own, &pod.metadata));
         let gone = old.filter(|_| new.is_none());
         let helps = |filter: &Filter| match filter {
-            Filter::Room | Filter::ClaimInUse => gone.is_some(),
+            Filter::Room | Filter::ClaimInUse | Filter::Reported => gone.is_some(),
             Filter::HostPort => gone.is_some() && needs.shares_a_port_with(theirs),
             Filter::Spread | Filter::SpreadLabel => spread_matches(old) != spread_matches(new),
             Filter::PodAffinity | Filter::PodAntiAffinity | Filter::OthersAntiAffinity => {
@@ -110,7 +110,7 @@ impl Waiting {
             terms.iter().any(|term| has_moved(&term.topology_key) && domain(node, &term.topology_key).is_some())
         };
         let helps = |filter: &Filter| match filter {
-            Filter::MissingClaim | Filter::ClaimInUse => false,
+            Filter::MissingClaim | Filter::ClaimInUse | Filter::Reported => false,
             Filter::Cordoned => is_uncordoned,
             Filter::Taint => repels(old, spec) && !repels(new, spec),
             Filter::NodeAffinity => is_uncordoned || is_retainted || (!needs.selects(old) && needs.selects(new)),

@@ -3,7 +3,6 @@
 use super::{Branch, HORIZON};
 use crate::command::Input;
 use crate::records::Moment;
-use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::Step;
 use std::time::Duration;
 
@@ -91,7 +90,7 @@ impl Branch {
     pub fn previous_event(&mut self) -> Moved {
         match self.history.previous_stop(self.moment()) {
             Some(moment) => self.go_to(moment),
-            None if self.now() == SimTime::START && self.moment().inputs == 0 => return Moved::AtStart,
+            None if self.now() == self.config.start() && self.moment().inputs == 0 => return Moved::AtStart,
             None => self.rewind(),
         }
         Moved::There

@@ -170,6 +170,7 @@ fn plain_reason(refusal: &Refusal, language: Language) -> &'static str {
         Filter::ClaimInUse => key("Another Pod uses the claim, which is ReadWriteOncePod."),
         Filter::SpreadLabel => key("Does not have the label over which the Pods are spread."),
         Filter::Spread => key("One more Pod there would exceed maxSkew."),
+        Filter::Reported => key("Ruled out by the real scheduler, for a reason that the dump does not show."),
         Filter::PodAffinity => key("Not near a Pod that this one must be near."),
         Filter::PodAntiAffinity => key("Near a Pod that this one must avoid."),
         Filter::OthersAntiAffinity => key("Near a Pod that must avoid this one."),

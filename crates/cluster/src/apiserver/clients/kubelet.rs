@@ -3,6 +3,7 @@
 use super::Reason;
 use crate::apiserver::events::{EventMemory, NewEvent, involved};
 use crate::apiserver::pods::begin_pod_deletion;
+use crate::apiserver::store::Store;
 use crate::apiserver::store::{Change, key};
 use crate::apiserver::{ApiServer, Watch};
 use crate::object::{Object, Resource, Unstructured};
@@ -44,6 +45,10 @@ impl<'a> KubeletClient<'a> {
 
     pub(crate) fn read(&self, watch: &mut Watch) -> &[Change] {
         self.0.read(watch)
+    }
+
+    pub(crate) fn store(&self) -> &Store {
+        &self.0.store
     }
 
     pub(crate) fn register_node(&mut self, mut node: Node) {

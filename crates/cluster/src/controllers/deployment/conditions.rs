@@ -23,7 +23,7 @@ pub(super) const TOO_FEW_AVAILABLE: State = State { kind: AVAILABLE, status: "Fa
 pub(super) const NEW_REPLICA_SET_CREATED: State = State { kind: PROGRESSING, status: "True", reason: "NewReplicaSetCreated" };
 pub(super) const FOUND_NEW_REPLICA_SET: State = State { kind: PROGRESSING, status: "True", reason: "FoundNewReplicaSet" };
 pub(super) const UNDER_WAY: State = State { kind: PROGRESSING, status: "True", reason: "ReplicaSetUpdated" };
-pub(super) const COMPLETE: State = State { kind: PROGRESSING, status: "True", reason: "NewReplicaSetAvailable" };
+pub const COMPLETE: State = State { kind: PROGRESSING, status: "True", reason: "NewReplicaSetAvailable" };
 pub const TIMED_OUT: State = State { kind: PROGRESSING, status: "False", reason: "ProgressDeadlineExceeded" };
 pub const CREATION_REFUSED: State = State { kind: PROGRESSING, status: "False", reason: "ReplicaSetCreateError" };
 pub(super) const PAUSED: State = State { kind: PROGRESSING, status: "Unknown", reason: "DeploymentPaused" };
@@ -49,7 +49,7 @@ impl State {
     }
 }
 
-pub(super) fn find<'a>(status: &'a DeploymentStatus, kind: &str) -> Option<&'a DeploymentCondition> {
+pub fn find<'a>(status: &'a DeploymentStatus, kind: &str) -> Option<&'a DeploymentCondition> {
     status.conditions.iter().find(|condition| condition.kind == kind)
 }
 

@@ -36,7 +36,7 @@ pub fn has_timed_out(deployment: &Deployment, status: &DeploymentStatus, now: Si
 }
 
 /// Returns progressDeadlineSeconds, or `None` if there is no deadline. The maximum value stands for none.
-pub(super) fn deadline_seconds(deployment: &Deployment) -> Option<i32> {
+pub fn deadline_seconds(deployment: &Deployment) -> Option<i32> {
     deployment.spec.progress_deadline_seconds.filter(|&seconds| seconds != i32::MAX)
 }
 

@@ -67,7 +67,7 @@ pub(super) fn total<'a>(replica_sets: impl Iterator<Item = &'a Rc<ReplicaSet>>, 
 }
 
 /// Compares two templates without the label pod-template-hash.
-pub(super) fn is_same_template(a: &PodTemplateSpec, b: &PodTemplateSpec) -> bool {
+pub(crate) fn is_same_template(a: &PodTemplateSpec, b: &PodTemplateSpec) -> bool {
     let [labels_a, labels_b] = [a, b].map(|template| template.metadata.labels.iter().filter(|(key, _)| *key != POD_TEMPLATE_HASH));
     a.spec == b.spec && labels_a.eq(labels_b) && ObjectMeta { labels: b.metadata.labels.clone(), ..a.metadata.clone() } == b.metadata
 }

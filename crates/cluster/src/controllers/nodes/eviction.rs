@@ -4,7 +4,7 @@
 
 use super::NO_EXECUTE;
 use crate::apiserver::clients::NodeControllerClient;
-use crate::apiserver::store::{Change, Key};
+use crate::apiserver::store::{Change, Key, Store};
 use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::node::{Node, Taint};
@@ -45,6 +45,19 @@ impl TaintEviction {
             _ => false,
         };
         self.changed.extend(matters.then(|| Changed::Pod(change.key().clone())));
+    }
+
+    /// Lets the countdowns of a snapshot run from when their nodes were tainted.
+    pub(super) fn resume(&mut self, store: &Store, now: SimTime) {
+        for pod in store.pods().filter(|pod| pod.metadata.deletion_timestamp.is_none()) {
+            let taints = no_execute_taints(store.node(&pod.node_name).map(AsRef::as_ref));
+            if let Stay::For(duration) = stay(pod, &taints) {
+                let tainted = taints.iter().filter_map(|taint| taint.time_added).min();
+                let since =
+                    tainted.map_or(now, |tainted| SimTime::from_api(pod.metadata.creation_timestamp.unwrap_or(tainted).max(tainted)));
+                self.countdowns.insert(pod.metadata.key(), since..since + duration);
+            }
+        }
     }
 
     /// Returns the time of the next action, or the start of time if there is one now.

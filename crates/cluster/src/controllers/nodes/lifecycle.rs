@@ -32,7 +32,7 @@ pub(super) struct NodeLifecycle {
     known: BTreeMap<EcoString, KnownNode>,
     /// Nodes whose NoSchedule taints may be outdated.
     changed: BTreeSet<EcoString>,
-    next_look: SimTime,
+    pub(super) next_look: SimTime,
     /// `None` before the first look.
     disruption: Option<Disruption>,
     line: TaintingLine,
@@ -112,7 +112,9 @@ impl NodeLifecycle {
                     &format!("Node {name} event: Registered Node {name} in Controller"),
                 );
                 self.known.insert(name.clone(), KnownNode { metadata: node.metadata.clone(), heartbeat, heard_at: now });
-                self.spare(node, client);
+                if node.is_ready() {
+                    self.spare(node, client);
+                }
             }
         }
     }

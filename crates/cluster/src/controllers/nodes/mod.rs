@@ -8,7 +8,7 @@ pub use lifecycle::grace_period;
 
 use crate::apiserver::ApiServer;
 use crate::apiserver::clients::{Connection, NodeControllerClient, Session};
-use crate::apiserver::store::Change;
+use crate::apiserver::store::{Change, Store};
 use crate::time::SimTime;
 use eviction::TaintEviction;
 use lifecycle::NodeLifecycle;
@@ -17,7 +17,7 @@ const NO_EXECUTE: &str = "NoExecute";
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeControllers {
-    /// They only run if nodes can fail.
+    /// They only run if nodes can fail, or come from a snapshot.
     running: bool,
     session: Session,
     lifecycle: NodeLifecycle,
@@ -29,9 +29,19 @@ impl NodeControllers {
         NodeControllers { running, ..NodeControllers::default() }
     }
 
+    /// Takes over the taints of a snapshot. Unless nodes can fail, nobody looks at heartbeats, so all nodes stay as they are.
+    pub(crate) fn resume(&mut self, store: &Store, now: SimTime) {
+        if !std::mem::replace(&mut self.running, true) {
+            self.lifecycle.next_look = SimTime::NEVER;
+        }
+        self.eviction.resume(store, now);
+    }
+
     /// Returns the time of the next action, or the start of time if there is one now.
     pub(crate) fn next_due(&self) -> Option<SimTime> {
-        self.running.then(|| self.eviction.next_due().into_iter().fold(self.lifecycle.next_due(), SimTime::min))
+        self.running
+            .then(|| self.eviction.next_due().into_iter().fold(self.lifecycle.next_due(), SimTime::min))
+            .filter(|&due| due < SimTime::NEVER)
     }
 
     pub(crate) fn on_change(&mut self, change: &Change) {

@@ -211,7 +211,7 @@ mod tests {
     fn random_pod(uid: u64, variety: [u64; 6], random: &mut Random) -> Pod {
         let [node, created, ready_since, restarts, cost, health] = variety.map(|values| random.below(values) as i64);
         let mut pod = Pod { node_name: "n".repeat(node as usize).into(), ..Pod::default() };
-        (pod.metadata.uid, pod.metadata.creation_timestamp) = (Uid(uid), Some(Time(ZERO.0 + created)));
+        (pod.metadata.uid, pod.metadata.creation_timestamp) = (Uid::numbered(uid), Some(Time(ZERO.0 + created)));
         pod.metadata.annotate(POD_DELETION_COST, cost.to_string());
         pod.status.phase = if health == 3 { PodPhase::Pending } else { PodPhase::Running };
         pod.status.conditions.push(PodCondition {
@@ -246,7 +246,7 @@ mod tests {
             pods.iter().for_each(|pod| index.update(None, Some(pod)));
             pods.drain(5..10).for_each(|pod| index.update(Some(&pod), None));
             for pod in pods.iter_mut().step_by(3) {
-                let old = std::mem::replace(pod, random_pod(pod.metadata.uid.0, variety, random));
+                let old = std::mem::replace(pod, random_pod(pod.metadata.uid.number(), variety, random));
                 index.update(Some(&old), Some(pod));
             }
             let (count, now) = (1 + random.below(20) as usize, SimTime::from_millis(18_000 + random.below(30_000)));

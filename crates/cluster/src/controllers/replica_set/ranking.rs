@@ -58,7 +58,7 @@ impl Candidate {
                 pod.status.container_statuses.iter().map(|c| c.restart_count).max().unwrap_or(0),
                 if release.has(Fact::SidecarRestartsRankPods) { sidecar_restarts(pod) } else { 0 },
             ),
-            created: created.saturating_add_unsigned(uid.0),
+            created: created.saturating_add_unsigned(uid.number()),
         }
     }
 
@@ -153,7 +153,7 @@ mod tests {
             let mut pod = Pod::from_value(&parse_first(text).expect("the text is YAML").value);
             let (name, image, state) = (restarted.into(), "".into(), ContainerState::Running { started_at: ZERO });
             let status = ContainerStatus { name, image, state, last_termination: None, ready: true, started: true, restart_count: 2 };
-            pod.metadata.uid = Uid(uid);
+            pod.metadata.uid = Uid::numbered(uid);
             pod.status.init_container_statuses.push(status);
             pod
         };

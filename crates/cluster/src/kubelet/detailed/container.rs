@@ -5,7 +5,8 @@ use super::run::Run;
 use super::spec::{ContainerSpec, ProbeKind, Role};
 use super::start::{BackOff, StartError};
 use super::stop::{RunningHook, Stop};
-use crate::kubelet::Exit;
+use crate::kubelet::images::Images;
+use crate::kubelet::{Exit, ImageBehaviour};
 use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::pod::{ContainerState, ContainerStatus};
@@ -25,6 +26,8 @@ pub struct Container {
     pub marks: Vec<Mark>,
     /// The number of earlier Pods with its image.
     pub(super) place: u64,
+    /// How it behaves according to a snapshot.
+    pub(super) finding: Option<Rc<ImageBehaviour>>,
     pub(super) seen: Option<Seen>,
     pub(super) status: ContainerStatus,
     /// The number of the run that the status is about.
@@ -81,7 +84,20 @@ impl Container {
         let state = ContainerState::Waiting { reason: "ContainerCreating", message: EcoString::new() };
         let status = ContainerStatus { name, image, state, last_termination: None, ready: false, started: false, restart_count: 0 };
         let (runs, marks, seen, shown_run, probers, error, back_off, hook, stop) = Default::default();
-        Container { spec: spec.clone(), runs, marks, place, seen, status, shown_run, probers, error, back_off, hook, stop }
+        Container { spec: spec.clone(), runs, marks, place, finding: None, seen, status, shown_run, probers, error, back_off, hook, stop }
+    }
+
+    pub(in crate::kubelet) fn behaviour(&self, images: &Images) -> Rc<ImageBehaviour> {
+        let found = self.finding.clone().filter(|_| images.described(&self.spec.image).is_none());
+        found.unwrap_or_else(|| images.behaviour(&self.spec.image))
+    }
+
+    /// Lets a run become ready whose time for that was observed. Returns whether it was due.
+    pub(super) fn become_ready(&mut self, now: SimTime) -> bool {
+        let Some(run) = self.runs.last_mut().filter(|run| run.becomes_ready_at().is_some_and(|at| at <= now)) else { return false };
+        run.forced_readiness = Some(true);
+        self.status.ready = self.shown_run == Some(run.number) && self.spec.role != Role::Init;
+        true
     }
 
     pub(super) fn add_run(&mut self, run: Run) {
@@ -149,6 +165,7 @@ impl Container {
         let run = self.shown_run.and_then(|number| self.run(number));
         let (is_running, forced, image) =
             (self.is_seen_running(), run.and_then(|run| run.forced_readiness), run.map(|run| run.image.clone()));
+        let is_observed = run.is_some_and(|run| run.ready_at.is_some());
         let earlier = run.and_then(|run| self.run(run.number - 1)?.terminated());
         (self.status.state, self.status.last_termination) = match (run, &self.error) {
             (Some(run), _) if is_running => (ContainerState::Running { started_at: run.began.api() }, earlier),
@@ -163,7 +180,7 @@ impl Container {
         (self.status.restart_count, self.status.image) = (self.shown_run.unwrap_or(0), image.unwrap_or_else(|| self.spec.image.clone()));
         let passes = |kind| self.result(kind).map(|result| result == Some(true)).or(self.spec.probe(kind).is_none().then_some(true));
         // Until the startup probe has seen a new run, `started` keeps its value.
-        let started = is_running && passes(ProbeKind::Startup).unwrap_or(self.status.started);
+        let started = is_running && (is_observed || passes(ProbeKind::Startup).unwrap_or(self.status.started));
         let ready = match &self.status.state {
             ContainerState::Terminated(ended) => self.spec.role == Role::Init && ended.exit_code == 0,
             _ => self.spec.role != Role::Init && started && forced.or(passes(ProbeKind::Readiness)) == Some(true),

@@ -4,6 +4,7 @@
 //! This file decides which Pod acts when. `worker.rs` has the syncs of one Pod, and the other files the parts of a sync.
 //! Leaves out ephemeral containers, resizing, deadlines, and eviction and admission by the node.
 
+mod adopt;
 mod container;
 mod probes;
 mod pulls;
@@ -26,6 +27,7 @@ use super::{Host, PodModel, pod_address};
 use crate::apiserver::Watch;
 use crate::apiserver::clients::{KubeletClient, PodEvent, Reason};
 use crate::apiserver::events::EventMemory;
+use crate::apiserver::store::Store;
 use crate::time::SimTime;
 use ecow::EcoString;
 use pulls::Pulls;
@@ -127,10 +129,10 @@ impl DetailedPods {
 
     /// Reads the latest changes of Pods. Returns whether there were any changes at all.
     fn follow(&mut self, host: &mut Host<'_, '_>) -> bool {
-        let (now, changes) = (host.client.now(), host.client.read(&mut self.watch));
+        let (now, changes, store) = (host.client.now(), host.client.read(&mut self.watch), host.client.store());
         for (old, new) in changes.iter().map(|change| change.of::<Pod>()) {
             match (old, new) {
-                (None, Some(pod)) => self.register(pod, host.images),
+                (None, Some(pod)) => self.register(pod, host.images, store),
                 (Some(_), Some(pod)) => self.state(pod.metadata.uid).pod = pod.clone(),
                 (Some(gone), None) => self.forget(gone, host.nodes, now),
                 (None, None) => {}
@@ -144,9 +146,10 @@ impl DetailedPods {
         !changes.is_empty()
     }
 
-    fn register(&mut self, pod: &Rc<Pod>, images: &mut Images) {
+    fn register(&mut self, pod: &Rc<Pod>, images: &mut Images, store: &Store) {
         let plan = self.last_plan.take().filter(|plan| plan.spec == pod.spec).unwrap_or_else(|| Rc::new(PodPlan::read(&pod.spec)));
-        let (ip, worker) = (pod_address(self.pods_created), Worker::new(&plan, images));
+        let (ip, mut worker) = (pod_address(self.pods_created), Worker::new(&plan, images));
+        worker.containers.iter_mut().for_each(|container| container.finding = images.finding(pod, &container.spec, store));
         self.pods.insert(pod.metadata.uid, Rc::new(PodState { pod: pod.clone(), ip, events: EventMemory::default(), worker, due: None }));
         (self.last_plan, self.pods_created) = (Some(plan), self.pods_created + 1);
     }
@@ -231,7 +234,9 @@ impl PodModel for DetailedPods {
     }
 
     fn is_readiness_forced(&self, pod: Uid) -> bool {
-        self.containers(pod).iter().any(|container| container.running().is_some_and(|run| run.forced_readiness.is_some()))
+        self.containers(pod)
+            .iter()
+            .any(|container| container.running().is_some_and(|run| run.forced_readiness.is_some() && run.ready_at.is_none()))
     }
 
     fn next_due(&self, _: &Heartbeats) -> Option<SimTime> {

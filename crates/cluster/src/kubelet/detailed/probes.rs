@@ -49,6 +49,18 @@ impl Prober {
         Prober { kind: probe.kind, run, result, is_nudged, next_tick: now + probe.period, is_resting, streak, late_failure, unreported }
     }
 
+    /// Returns the prober of a container from a snapshot. `run` is the number of its present run, and whether that passes its probes.
+    pub(super) fn adopted(probe: &Probe, run: Option<(i32, bool)>, now: SimTime) -> Prober {
+        let Some((number, true)) = run else { return Prober::new(probe, now) };
+        Prober {
+            run: Some(number),
+            result: Some(true),
+            streak: (true, 1),
+            is_resting: probe.kind == ProbeKind::Startup,
+            ..Prober::new(probe, now)
+        }
+    }
+
     /// Returns the first tick that is not before `time`, and the number of ticks before it.
     fn tick_from(&self, probe: &Probe, time: SimTime) -> (SimTime, u32) {
         let skipped = u32::try_from(time.since(self.next_tick).as_nanos().div_ceil(probe.period.as_nanos())).unwrap_or(u32::MAX);

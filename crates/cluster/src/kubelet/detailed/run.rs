@@ -1,8 +1,9 @@
 //! One run of a container, and the application in it. The kubelet only learns of it through relists and probes.
 
 use super::spec::Role;
-use super::{Context, ProbeKind};
+use super::{Container, Context, ProbeKind};
 use crate::kubelet::{Delay, Exit, ImageBehaviour};
+use crate::snapshot::bound_at;
 use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::pod::Terminated;
@@ -35,6 +36,8 @@ pub struct Run {
     pub(super) needs_to_stop: Duration,
     /// An injection overrules the readiness probe.
     pub(super) forced_readiness: Option<bool>,
+    /// When it becomes ready, whatever its probes say, if that time was observed on real Pods. May be `SimTime::NEVER`.
+    pub(super) ready_at: Option<SimTime>,
 }
 
 /// The behaviour of a container that is being created.
@@ -46,23 +49,27 @@ pub(super) struct Creation {
 }
 
 impl Creation {
-    /// `place` is the number of earlier Pods with this image.
-    pub(super) fn begin(image: &str, place: u64, context: &mut Context<'_, '_>) -> Creation {
-        let image = context.images.behaviour(image);
-        let mut after = |delay: &Option<Delay>| delay.as_ref().map(|delay| context.now + delay.for_pod(place, &mut context.images.random));
-        let (listens_at, runs_at) = (after(&image.ready), after(&image.start).unwrap_or(context.now + Duration::from_secs(1)));
+    pub(super) fn begin(container: &Container, context: &mut Context<'_, '_>) -> Creation {
+        let (image, now) = (container.behaviour(context.images), context.now);
+        let bound = bound_at(context.pod).filter(|_| image.is_observed && container.runs.is_empty()).map(SimTime::from_api);
+        let mut after =
+            |from: SimTime, delay: &Option<Delay>| delay.as_ref().map(|it| from + it.for_pod(container.place, &mut context.images.random));
+        let (listens_at, runs_at) =
+            (after(bound.unwrap_or(now), &image.ready), after(now, &image.start).unwrap_or(now + Duration::from_secs(1)));
+        let runs_at = listens_at.filter(|_| image.is_observed).map_or(runs_at, |ready_at| ready_at.clamp(now, runs_at));
         Creation { listens_at: listens_at.map(|at| at.max(runs_at)), runs_at, image }
     }
 
     pub(super) fn into_run(self, number: i32, (image, role): (&EcoString, Role), context: &Context<'_, '_>) -> Run {
         let (now, behaviour) = (context.now, &self.image);
         let completes = context.images.init_containers.filter(|_| role == Role::Init).map(|after| (after, Exit::Completed));
+        // A node that was down starts the container late.
+        let listens_at = self.listens_at.map(|at| now + at.since(self.runs_at));
         Run {
             number,
             image: image.clone(),
             began: now,
-            // A node that was down starts the container late.
-            listens_at: self.listens_at.map(|at| now + at.since(self.runs_at)),
+            listens_at: if behaviour.is_observed { Some(now) } else { listens_at },
             waits_for_lock: behaviour.needs_lock,
             locked_at: None,
             hangs: behaviour.hangs.map(|hang| now + hang.after..now + hang.after + hang.lasts.unwrap_or(Duration::MAX)),
@@ -71,12 +78,39 @@ impl Creation {
             exit: behaviour.crash.map(|after| (after, behaviour.exit)).or(completes).map(|(after, exit)| (now + after, exit)),
             has_exited: false,
             needs_to_stop: behaviour.terminate,
-            forced_readiness: None,
+            forced_readiness: behaviour.is_observed.then_some(false),
+            ready_at: behaviour.is_observed.then(|| listens_at.unwrap_or(SimTime::NEVER)),
         }
     }
 }
 
 impl Run {
+    /// Returns a run of a snapshot that answers its probes, and stays unready.
+    pub(super) fn observed(number: i32, image: &EcoString, began: SimTime) -> Run {
+        let (waits_for_lock, locked_at, hangs, signalled_at, killed_by, exit, has_exited) = Default::default();
+        Run {
+            number,
+            image: image.clone(),
+            began,
+            listens_at: Some(began),
+            waits_for_lock,
+            locked_at,
+            hangs,
+            signalled_at,
+            killed_by,
+            exit,
+            has_exited,
+            needs_to_stop: ImageBehaviour::default().terminate,
+            forced_readiness: Some(false),
+            ready_at: Some(SimTime::NEVER),
+        }
+    }
+
+    /// Returns the observed time of its readiness, if that is still to come.
+    pub(super) fn becomes_ready_at(&self) -> Option<SimTime> {
+        self.ready_at.filter(|_| self.forced_readiness == Some(false) && !self.has_exited && self.signalled_at.is_none())
+    }
+
     /// An application that ignores SIGTERM goes on listening.
     pub fn listens(&self, now: SimTime) -> bool {
         let has_closed = self.signalled_at.is_some() && !self.ignores_sigterm();

@@ -46,6 +46,11 @@ pub(super) enum Start {
 }
 
 impl BackOff {
+    /// Returns the back-off after so many restarts, the last of them at `raised_at`.
+    pub(super) fn after(restarts: i32, raised_at: SimTime) -> BackOff {
+        BackOff { delay: (0..restarts.min(8)).fold(Duration::ZERO, |delay, _| back_off::next(delay)), raised_at }
+    }
+
     fn raise(&mut self, now: SimTime) {
         *self = BackOff { delay: back_off::next(self.delay), raised_at: now };
     }
@@ -111,8 +116,7 @@ impl Container {
 
     fn find_image(&mut self, failed_pulls: &FailedPulls, context: &mut Context<'_, '_>) -> Result<Start, StartError> {
         let (spec, now) = (&self.spec, context.now);
-        let (image, behaviour, place) =
-            (&spec.image, context.images.behaviour(&spec.image), (context.pod.node_name.clone(), spec.image.clone()));
+        let (image, behaviour, place) = (&spec.image, self.behaviour(context.images), (context.pod.node_name.clone(), spec.image.clone()));
         if let Some(why) = &spec.image_name_error {
             let message = eco_format!("Failed to apply default image tag \"{image}\": couldn't parse image name \"{image}\": {why}");
             context.report(spec, Reason::Warning("InspectFailed"), &message);
@@ -170,7 +174,7 @@ impl Container {
                 }
             }
         });
-        let Some(message) = missing else { return Ok(Start::Creating(Creation::begin(&self.spec.image, self.place, context))) };
+        let Some(message) = missing else { return Ok(Start::Creating(Creation::begin(self, context))) };
         context.report(&self.spec, Reason::Warning("Failed"), eco_format!("Error: {message}"));
         Err(StartError { reason: "CreateContainerConfigError", message, retry_at: None })
     }

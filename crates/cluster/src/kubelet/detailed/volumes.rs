@@ -4,10 +4,10 @@
 
 use super::Context;
 use super::spec::PodPlan;
-use crate::apiserver::clients::{PodEvent, Reason};
+use crate::apiserver::clients::{KubeletClient, PodEvent, Reason};
 use crate::apiserver::store::{Key, key};
 use crate::object::Resource;
-use crate::references::{Reference, is_shared_claim};
+use crate::references::{Reference, claim_of, is_shared_claim};
 use crate::time::SimTime;
 use ecow::{EcoString, eco_format};
 use rollscope_api::meta::Uid;
@@ -105,6 +105,16 @@ impl Attachments {
     pub(super) fn awaited_by(&self, pod: Uid) -> Option<(EcoString, EcoString)> {
         let (claim, disk) = self.disks.iter().find(|(_, disk)| disk.waiting.contains(&pod) && !disk.users.is_empty())?;
         Some((claim.rsplit('/').next().unwrap_or_default().into(), disk.node.clone()))
+    }
+
+    /// Notes the disks that a Pod of a snapshot has mounted.
+    pub(super) fn adopt(&mut self, pod: &Pod, client: &KubeletClient<'_>) {
+        let claims = pod.spec.value().list("volumes").iter().filter_map(claim_of);
+        for claim in claims.filter(|claim| client.find(pod, claim).is_some_and(|claim| !is_shared_claim(claim))) {
+            let disk = self.disks.entry(claim.key(&pod.metadata.namespace)).or_default();
+            disk.node = pod.node_name.clone();
+            disk.users.insert(pod.metadata.uid, pod.metadata.name.clone());
+        }
     }
 
     /// Lets go of the disks of a Pod that has ended or is gone.

@@ -14,7 +14,7 @@ use crate::kubelet::Exit;
 use crate::kubelet::images::Images;
 use crate::time::SimTime;
 use ecow::eco_format;
-use rollscope_api::pod::PodPhase;
+use rollscope_api::pod::{Pod, PodPhase};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
@@ -54,7 +54,7 @@ pub(super) struct Shown {
 }
 
 #[derive(Clone, Debug)]
-enum State {
+pub(super) enum State {
     /// The kubelet has not seen the Pod yet.
     Unknown,
     /// Holds the time of the next sync, unless that could change nothing.
@@ -64,6 +64,10 @@ enum State {
         is_last: bool,
     },
     WaitingForVolumes,
+    /// A Pod of a snapshot that stays as it is until it is deleted.
+    Held,
+    /// A terminating Pod of a snapshot, which is removed at this time.
+    Leaving(SimTime),
     Syncing(Sync),
     Terminating,
     /// All containers have ended for good. A deleted Pod is removed at the next relist.
@@ -75,7 +79,7 @@ enum State {
 }
 
 #[derive(Clone, Debug)]
-struct Sync {
+pub(super) struct Sync {
     /// The containers to stop, each with the probe that it failed, if any. The first one is being stopped once `is_stopping` is set.
     stops: VecDeque<(usize, Option<ProbeKind>)>,
     is_stopping: bool,
@@ -107,6 +111,13 @@ impl Worker {
         }
     }
 
+    /// Goes on with a Pod of a snapshot in this state.
+    pub(super) fn adopt(&mut self, state: State, pod: &Pod, now: SimTime) {
+        self.mounts = Mounts::new(&self.plan, now).filter(|_| !self.shown.has_sandbox && matches!(state, State::Idle(_)));
+        (self.state, self.deletion) =
+            (state, pod.metadata.deletion_timestamp.map(|_| seconds(pod.metadata.deletion_grace_period_seconds.unwrap_or(0))));
+    }
+
     /// Does all that has fallen due since the Pod last acted.
     pub(super) fn catch_up(&mut self, context: &mut Context<'_, '_>) {
         self.containers.iter_mut().for_each(|container| container.skip_ticks_before(context.now, true));
@@ -120,20 +131,31 @@ impl Worker {
     }
 
     pub(super) fn run(&mut self, context: &mut Context<'_, '_>) {
-        while self.probe(context) || self.let_containers_exit(context.now) || self.relist_if_due(context.now) || self.work(context) {}
+        while self.let_containers_become_ready(context.now)
+            || self.probe(context)
+            || self.let_containers_exit(context.now)
+            || self.relist_if_due(context.now)
+            || self.work(context)
+        {}
     }
 
     /// Accepts the Pod, or notices its deletion or new images.
     pub(super) fn follow_pod(&mut self, context: &mut Context<'_, '_>) {
         if self.plan.spec != context.pod.spec {
             self.plan = Rc::new(PodPlan::read(&context.pod.spec));
-            self.containers.iter_mut().zip(&self.plan.containers).for_each(|(container, spec)| container.spec = spec.clone());
+            self.containers.iter_mut().zip(&self.plan.containers).for_each(|(container, spec)| {
+                container.finding.take_if(|_| container.spec.image != spec.image);
+                container.spec = spec.clone();
+            });
             self.wants_sync = true;
         }
         let deletion = context.pod.metadata.deletion_grace_period_seconds.map(seconds);
         if let Some(grace_period) = deletion.filter(|_| deletion != self.deletion) {
             self.containers.iter_mut().filter(|_| self.deletion.is_some()).for_each(|container| container.hurry(grace_period, context.now));
             (self.deletion, self.wants_sync) = (deletion, true);
+            if let State::Leaving(at) = &mut self.state {
+                *at = (context.now + grace_period).min(*at);
+            }
         }
         if matches!(self.state, State::Unknown) {
             (self.state, self.wants_sync, self.mounts) = (State::Idle(None), true, Mounts::new(&self.plan, context.now));
@@ -152,7 +174,7 @@ impl Worker {
     /// Overrules the readiness probes until the containers' next run.
     pub(super) fn force_readiness(&mut self, ready: bool) {
         for container in self.containers.iter_mut().filter(|container| container.spec.role == Role::Regular) {
-            container.runs.last_mut().into_iter().for_each(|run| run.forced_readiness = Some(ready));
+            container.runs.last_mut().into_iter().for_each(|run| (run.forced_readiness, run.ready_at) = (Some(ready), None));
             (container.status.ready, container.status.started) = (ready, container.status.started || ready);
         }
         self.is_dirty = true;
@@ -164,10 +186,11 @@ impl Worker {
             let starts = if let State::Syncing(sync) = &mut self.state { &mut sync.starts[..] } else { &mut [] };
             if let Some((_, start)) = starts.iter_mut().find(|(other, start)| *other == index && matches!(start, Start::Creating(_))) {
                 *start = Start::Due(None);
-            } else if let Some(run) = container.runs.last_mut().filter(|run| !run.has_exited && run.signalled_at.is_none()) {
-                let renewed =
-                    Creation::begin(image, container.place, context).into_run(run.number, (&run.image, container.spec.role), context);
-                *run = super::Run { began: run.began, ..renewed };
+            } else if let Some(run) = container.running().filter(|run| run.signalled_at.is_none()) {
+                let renewed = Creation::begin(container, context).into_run(run.number, (&run.image, container.spec.role), context);
+                let renewed = super::Run { began: run.began, ..renewed };
+                container.runs.pop();
+                container.runs.push(renewed);
             }
         }
     }
@@ -177,13 +200,20 @@ impl Worker {
         let of_state = match &self.state {
             State::Idle(timer) => *timer,
             State::Taken { .. } => Some(self.relisted_by),
+            State::Leaving(at) => Some(*at),
             State::Syncing(sync) => sync.starts.iter().find_map(|(_, start)| start.next_due()),
             State::Ended => self.deletion.map(|_| self.relisted_by),
-            State::Unknown | State::WaitingForVolumes | State::Terminating | State::Removed { .. } => None,
+            State::Unknown | State::Held | State::WaitingForVolumes | State::Terminating | State::Removed { .. } => None,
         };
         let of_containers = self.containers.iter().flat_map(|container| {
             let (exit, stop) = (container.runs.last().and_then(|run| run.exits_at()), container.stop.and_then(|stop| stop.next_due()));
-            [exit, stop, container.hook.map(|hook| hook.ends), container.next_probe(now, self.deletion.is_some())]
+            [
+                exit,
+                stop,
+                container.runs.last().and_then(|run| run.becomes_ready_at()),
+                container.hook.map(|hook| hook.ends),
+                container.next_probe(now, self.deletion.is_some()),
+            ]
         });
         let next_try = self.mounts.as_ref().and_then(|mounts| mounts.next_try);
         of_containers.chain([of_state, self.next_relist, next_try]).flatten().filter(|&due| due < SimTime::NEVER).min()
@@ -198,7 +228,11 @@ impl Worker {
 
     /// Returns whether the Pod may still become ready by itself, or is busy with something else.
     pub(super) fn is_under_way(&self) -> bool {
-        let may_answer = |container: &Container| container.running().is_some_and(|run| run.listens_at.is_some() && !run.waits_for_lock);
+        let may_answer = |container: &Container| {
+            container
+                .running()
+                .is_some_and(|run| run.ready_at.or(run.listens_at).is_some_and(|at| at < SimTime::NEVER) && !run.waits_for_lock)
+        };
         let is_starting = self.containers.iter().any(|container| !container.status.ready && may_answer(container));
         is_starting || matches!(self.state, State::Taken { .. } | State::Syncing(_) | State::Terminating)
     }
@@ -224,6 +258,12 @@ impl Worker {
         self.is_dirty |= effect.changes_status;
         self.wants_sync |= effect.requests_sync;
         true
+    }
+
+    fn let_containers_become_ready(&mut self, now: SimTime) -> bool {
+        let is_due = self.containers.iter_mut().any(|container| container.become_ready(now));
+        self.is_dirty |= is_due;
+        is_due
     }
 
     fn let_containers_exit(&mut self, now: SimTime) -> bool {
@@ -267,6 +307,8 @@ impl Worker {
         }
         match self.state {
             State::Idle(timer) if self.wants_sync || timer.is_some_and(|timer| timer <= now) => self.take_request(),
+            State::Held if self.deletion.is_some() => self.take_request(),
+            State::Leaving(at) if at <= now => self.state = State::Removed { is_requested: false },
             State::Taken { is_last } if self.relisted_by <= now => self.begin_sync(is_last, context),
             State::WaitingForVolumes if self.mounts.is_none() => self.create_sandbox(context),
             State::WaitingForVolumes if self.deletion.is_some() => self.end_sync(&[], now),

@@ -143,7 +143,7 @@ impl SimplePods {
     }
 
     fn schedule(&mut self, pod: Uid, at: SimTime, kind: EventKind) {
-        self.events.schedule(at.on_the_dot(self.release), pod.0 as i64, PodEvent { pod, epoch: self.pods[&pod].epoch, kind });
+        self.events.schedule(at.on_the_dot(self.release), pod.number() as i64, PodEvent { pod, epoch: self.pods[&pod].epoch, kind });
     }
 }
 
