@@ -40,4 +40,5 @@ mod simulation;
 mod tidy;
 mod timeline;
 mod traffic;
+mod verdicts;
 mod words;

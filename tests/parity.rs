@@ -2,7 +2,7 @@
 #![allow(clippy::print_stdout, reason = "the tests report how many lines agree")]
 
 use crate::files;
-use rollscope_conformance::{Report, compare_pods, compare_trace, compare_vectors};
+use rollscope_conformance::{Report, compare_pods, compare_snapshot, compare_trace, compare_vectors};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -34,6 +34,20 @@ fn all_recorded_facts_agree() {
         }
     }
     assert!(differing.is_empty(), "these files differ: {}", differing.join(", "));
+}
+
+#[test]
+fn the_explanations_of_all_dumps_agree() {
+    let mut total = Report::default();
+    let dumps = ["yaml", "json"].into_iter().flat_map(|extension| files::with_extension("tests/conformance/snapshots", extension));
+    for path in dumps.filter(|path| !path.to_string_lossy().ends_with(".expected.json")) {
+        let bytes = std::fs::read(&path).expect("the dump can be read");
+        let dump = rollscope_playground::reader::decode(&bytes).expect("the dump is text").text;
+        let recorded = files::read(&path.with_extension("expected.json"));
+        total.add(&compare_snapshot(&files::stem(&path), &dump, &recorded).expect("the outcome is JSON"));
+    }
+    print_report("snapshots", &total);
+    assert!(total.agrees(), "some explanations differ");
 }
 
 /// Runs the scenarios of a folder and compares their traces with the recorded ones, line by line.

@@ -15,6 +15,7 @@ use rollscope_playground::scenario::{Scenario, parse_duration};
 use std::io::{Read, Write};
 use std::path::Path;
 
+const FETCHES_NOTHING: &str = "Rollscope fetches nothing: download the file first, or pipe it in: curl -L URL | rollscope … -";
 pub(crate) const NOT_UTF_8: &str = "this is not UTF-8: save the file with this encoding";
 
 /// A file, standard input, or a link that was given in place of a file.
@@ -43,9 +44,7 @@ pub(crate) fn read(file: &Path) -> Result<Source, String> {
         }
     };
     match content {
-        Content::Address => {
-            Err(format!("{argument}: Rollscope fetches nothing: download the file first, or pipe it in: curl -L URL | rollscope … -"))
-        }
+        Content::Address => Err(format!("{argument}: {FETCHES_NOTHING}")),
         Content::Link(fragment) if fragment.starts_with(LESSON_PREFIX) => {
             Ok(Source { name, text: decode_lesson(&fragment).map_err(|error| error.to_string())?, damaged_line, content: Content::Lesson })
         }
@@ -56,8 +55,14 @@ pub(crate) fn read(file: &Path) -> Result<Source, String> {
     }
 }
 
+/// Fails if the argument is the address of a file.
+pub(crate) fn refuse_address(file: &Path) -> Result<(), String> {
+    let argument = file.to_string_lossy();
+    if argument.contains("://") && !file.exists() { Err(format!("{argument}: {FETCHES_NOTHING}")) } else { Ok(()) }
+}
+
 /// Stops after the first byte that is too much.
-fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
+pub(crate) fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
     let (mut bytes, most) = (Vec::new(), MAX_BYTES as u64 + 1);
     let read = match file == Path::new("-") {
         true => std::io::stdin().take(most).read_to_end(&mut bytes),

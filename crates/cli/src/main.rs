@@ -2,6 +2,7 @@
 
 mod convert;
 mod default;
+mod explain;
 mod hash;
 mod input;
 mod limits;
@@ -39,6 +40,8 @@ enum Command {
         #[arg(long, value_parser = input::parse_release)]
         release: Option<Release>,
     },
+    /// Say why the rollouts in a dump of a cluster are stuck, what happens next, and what helps.
+    Explain(explain::Arguments),
     /// Draw an experiment at one moment as an SVG picture.
     Svg(svg::Arguments),
     /// Print a link that holds a scenario, for the page or for `rollscope run`.
@@ -74,7 +77,7 @@ enum Command {
     },
     /// Compare the engine with data recorded from Kubernetes' own code. Fails unless everything agrees.
     Parity {
-        /// Files of test vectors, scenarios with recorded traces, or folders of either.
+        /// Files of test vectors, scenarios with recorded traces, dumps with recorded outcomes, or folders of these.
         #[arg(required = true)]
         paths: Vec<PathBuf>,
     },
@@ -84,6 +87,7 @@ enum Command {
 
 fn main() -> ExitCode {
     let result = match Arguments::parse().command {
+        Command::Explain(arguments) => explain::explain(&arguments),
         Command::Svg(arguments) => svg::svg(&arguments),
         Command::Run { scenario, trace, release } => run::run(&scenario, trace, release),
         Command::Link(arguments) => link::link(&arguments),

@@ -4,13 +4,14 @@ mod releases;
 
 use crate::input::{print, read};
 use releases::Recording;
-use rollscope_conformance::{Report, Tally, compare_pods, compare_trace, compare_vectors};
+use rollscope_conformance::{Report, Tally, compare_pods, compare_snapshot, compare_trace, compare_vectors};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const TRACE_SUFFIX: &str = ".trace.jsonl";
 const PODS_SUFFIX: &str = ".pod.jsonl";
 const VECTORS_SUFFIX: &str = ".jsonl";
+const OUTCOME_SUFFIX: &str = ".expected.json";
 const SCENARIO_SUFFIX: &str = ".yaml";
 
 /// Compares files and folders and prints a table. Returns a failure if anything differs or there is nothing to compare.
@@ -54,12 +55,13 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     }
     if !is_folder {
         let name = path.to_string_lossy();
-        // The user may name a trace instead of its scenario.
+        // The user may name a trace instead of its scenario, and a dump instead of its outcome.
         let scenario = name
             .strip_suffix(TRACE_SUFFIX)
             .or(name.strip_suffix(PODS_SUFFIX))
             .map(|stem| PathBuf::from(format!("{stem}{SCENARIO_SUFFIX}")));
-        files.push(scenario.unwrap_or_else(|| path.to_path_buf()));
+        let outcome = Some(path.with_extension(&OUTCOME_SUFFIX[1..])).filter(|outcome| outcome.exists());
+        files.push(scenario.or(outcome).unwrap_or_else(|| path.to_path_buf()));
         return Ok(());
     }
     let entries = std::fs::read_dir(path).map_err(fail)?;
@@ -70,7 +72,7 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
         let has_vectors = name.ends_with(VECTORS_SUFFIX) && !name.ends_with(TRACE_SUFFIX) && !name.ends_with(PODS_SUFFIX);
         let is_scenario =
             name.ends_with(SCENARIO_SUFFIX) && [TRACE_SUFFIX, PODS_SUFFIX].iter().any(|suffix| beside(&entry, suffix).exists());
-        if entry.is_dir() || has_vectors || is_scenario || Recording::of(&entry).is_some() {
+        if entry.is_dir() || has_vectors || is_scenario || name.ends_with(OUTCOME_SUFFIX) || Recording::of(&entry).is_some() {
             collect(&entry, files)?;
         }
     }
@@ -88,6 +90,11 @@ fn compare(file: &Path) -> Result<Report, String> {
     }
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let text = read(file)?.text;
+    if let Some(case) = name.strip_suffix(OUTCOME_SUFFIX) {
+        let [yaml, json] = ["yaml", "json"].map(|extension| file.with_file_name(format!("{case}.{extension}")));
+        let dump = read(if yaml.exists() { &yaml } else { &json })?.text;
+        return compare_snapshot(case, &dump, &text).map_err(|error| format!("{}: {error}", file.display()));
+    }
     if releases::has_texts(&text) {
         return Ok(releases::texts(file, &text));
     }

@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-const COMMANDS: [&str; 9] = ["run", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
+const COMMANDS: [&str; 10] = ["run", "explain", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
 const MANIFEST: &str = include_str!("../../../web/src/first.yaml");
 const SCENARIO: &str = include_str!("../../../tests/compat/38878c3/experiment.yaml");
 const LINKS: &str = include_str!("../../../tests/compat/38878c3/links.txt");
@@ -296,6 +296,23 @@ fn the_manual_has_every_command_and_flag() {
         let section = DOCUMENT.split("\n## ").find(|section| section.lines().next() == Some(command)).expect("each command has a section");
         assert_eq!(flags(section), flags(&folder.run(&format!("{command} --help"), 0).out), "{command}");
     }
+}
+
+#[test]
+fn explain_answers_for_people_and_for_programs() {
+    let folder = Folder::new("explain");
+    folder.write("dump.yaml", include_str!("../../../tests/conformance/snapshots/two-namespaces.yaml"));
+    let example = include_str!("../../../docs/explain.md").split("```").find_map(|block| block.strip_prefix("text\n"));
+    assert_eq!(Some(folder.run("explain dump.yaml", 0).out.as_str()), example, "docs/explain.md shows this answer");
+    let answer: Value =
+        serde_json::from_str(&folder.run("explain dump.yaml -o json --then kubectl --now 2026-09-15T15:05:00+02:00", 0).out).expect("JSON");
+    assert_eq!((&answer["now"], &answer["deployments"][0]["state"]), (&json!("2026-09-15T13:05:00Z"), &json!("stuck")));
+    assert_eq!(answer["then"]["deployments"][0]["completes"], json!(true));
+    assert_has(
+        &folder.pipe("NAME   READY   UP-TO-DATE   AVAILABLE   AGE\nweb    3/4     1            3           2d\n", "explain -", 2).err,
+        "-o yaml",
+    );
+    assert_has(&folder.run("explain web.yaml", 0).out, "this may be a manifest");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Compares the engine with data that was recorded from Kubernetes' own code.
 //!
 //! `traces.rs` runs scenarios and compares their traces, and `pods.rs` compares them with recordings of the kubelet.
+//! `snapshots.rs` compares the explanations of dumps with what happened next.
 //! `releases.rs` has what is needed for other releases than 1.36. `vectors.rs` compares test vectors, each of which is a line with an input
 //! and the recorded results; the other modules recompute the results with the functions that the page and the commands use.
 
@@ -14,6 +15,7 @@ mod pods;
 mod releases;
 mod rules;
 mod scaling;
+mod snapshots;
 mod texts;
 mod ties;
 mod traces;
@@ -21,6 +23,7 @@ mod vectors;
 
 pub use pods::compare_pods;
 pub use releases::{compare_hashes, compare_with_trace_of_1_36};
+pub use snapshots::compare_snapshot;
 pub use texts::{answer_in, compare_texts};
 pub use traces::{compare_trace, compare_trace_in};
 pub use vectors::compare_vectors;
