@@ -129,7 +129,8 @@ impl Snapshot {
 
     pub fn autoscaler_of(&self, workload: &Workload) -> Option<&Object> {
         let own = &workload.deployment.metadata;
-        let scales_it = |it: &&Object| AutoscalerSpec::of(it).is_some_and(|spec| spec.target() == Ok((Resource::Deployments, own.key())));
+        let target = Ok((Resource::Deployments, own.key()));
+        let scales_it = |it: &&Object| AutoscalerSpec::of(it).is_some_and(|spec| spec.target(Default::default()) == target);
         self.list_in(Resource::HorizontalPodAutoscalers, &own.namespace).find(scales_it)
     }
 
