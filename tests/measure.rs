@@ -60,6 +60,12 @@ fn recreate_needs_no_room_and_has_no_pod_while_the_old_ones_stop_and_the_new_one
 }
 
 #[test]
+fn a_pod_whose_containers_have_ended_takes_no_room() {
+    let (measured, _) = run(&scenario("kubelet: detailed", RECREATE, NEW_IMAGE), Until::COMPLETE);
+    assert_eq!((measured.most_with_terminating, measured.most_taking_room, measured.extra()), (8, 4, [0, 0]));
+}
+
+#[test]
 fn a_pod_that_becomes_ready_is_progress_before_it_is_available() {
     let (measured, _) = run(&scenario(STEADY, &format!("minReadySeconds: 7, {ONE_BY_ONE}"), NEW_IMAGE), Until::COMPLETE);
     assert_eq!(measured.longest_without_progress, seconds(10), "not 10 s + 7 s");

@@ -86,8 +86,9 @@ pub fn chart(samples: &[Rc<Sample>], key: &str) -> Chart {
     for sample in &samples[first.saturating_sub(1)..] {
         let found = sample.deployment(key);
         let (deployment, is_rolling) = (found.unwrap_or(&missing), found.is_some_and(|deployment| !deployment.complete));
-        // A Pod that is ready but not yet available changes no curve.
-        if deployment.ready != before.ready && *before == (DeploymentSample { ready: before.ready, ..deployment.clone() }) {
+        // These counts have no curve.
+        let DeploymentSample { ready, ended, requested, .. } = *before;
+        if deployment != before && *before == (DeploymentSample { ready, ended, requested, ..deployment.clone() }) {
             before = deployment;
             continue;
         }

@@ -26,6 +26,8 @@ pub struct Measurement {
     /// The most Pods at once, without terminating ones.
     pub most_pods: u32,
     pub most_with_terminating: u32,
+    /// The same without those whose containers have ended, which nodes and quotas no longer count.
+    pub most_taking_room: u32,
     /// The fewest available Pods since the first ones came up. `None` if they have not.
     pub fewest_available: Option<u32>,
     /// The fewest available Pods, even while the first ones are coming up.
@@ -99,6 +101,7 @@ impl Measurement {
         self.late_at = self.late_at.or(counts.is_late.then_some(at));
         self.most_pods = self.most_pods.max(counts.pods);
         self.most_with_terminating = self.most_with_terminating.max(counts.pods + counts.terminating);
+        self.most_taking_room = self.most_taking_room.max(counts.pods + counts.terminating - counts.ended);
         self.most_requested = [0, 1].map(|resource| self.most_requested[resource].max(counts.requested[resource]));
         if !counts.coming_up {
             self.fewest_available = Some(self.fewest_available.map_or(counts.available, |fewest| fewest.min(counts.available)));
@@ -123,6 +126,7 @@ struct Counts {
     ready: u32,
     available: u32,
     terminating: u32,
+    ended: u32,
     requested: Amounts,
     complete: bool,
     is_late: bool,
@@ -149,6 +153,7 @@ impl Counts {
             ready: self.ready + deployment.ready,
             available: self.available + deployment.available,
             terminating: self.terminating + deployment.terminating,
+            ended: self.ended + deployment.ended,
             requested: add_amounts(self.requested, deployment.requested),
             complete: self.complete && deployment.complete,
             is_late: self.is_late || deployment.is_late,

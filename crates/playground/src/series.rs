@@ -35,7 +35,9 @@ pub struct DeploymentSample {
     /// Pods that are not terminating.
     pub pods: u32,
     pub terminating: u32,
-    /// The requests of all Pods, including pending and terminating ones.
+    /// Those of the terminating Pods whose containers have ended.
+    pub ended: u32,
+    /// The requests of all Pods that have not ended, including pending and terminating ones.
     pub requested: Amounts,
     /// The fewest available Pods that the controller allows during a rollout. `None` for Recreate.
     pub floor: Option<u32>,

@@ -34,6 +34,8 @@ pub(super) struct PodCounter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Class {
     Terminating(Uid),
+    /// Terminating, and its containers have ended. It takes no room any more.
+    Ended(Uid),
     /// Counts those of the next two classes once more.
     Active(Uid),
     NotReady(Uid),
@@ -42,9 +44,12 @@ enum Class {
 }
 
 impl Class {
-    fn owner(self) -> Uid {
-        let (Class::Terminating(owner) | Class::Active(owner) | Class::NotReady(owner) | Class::Ready(owner, _)) = self;
-        owner
+    /// Returns the ReplicaSet whose requests include the Pod's.
+    fn requester(self) -> Option<Uid> {
+        match self {
+            Class::Terminating(owner) | Class::Active(owner) | Class::NotReady(owner) | Class::Ready(owner, _) => Some(owner),
+            Class::Ended(_) => None,
+        }
     }
 }
 
@@ -56,6 +61,7 @@ struct Counts<'a> {
     unavailable: u32,
     ready: u32,
     terminating: u32,
+    ended: u32,
     requested: Amounts,
 }
 
@@ -68,7 +74,7 @@ impl PodCounter {
             for pod in cluster.store().pods() {
                 let class = classify(cluster, pod);
                 self.add(class, 1);
-                self.add_requests(class.map(|class| (class.owner(), pod.as_ref())), 1);
+                self.add_requests(class.and_then(Class::requester).zip(Some(pod.as_ref())), 1);
             }
         }
         let all = cluster.store().list(Resource::Deployments).filter_map(|object| match object {
@@ -108,9 +114,10 @@ impl PodCounter {
                 self.add(new, 1);
             }
             // The requests of a Pod never change.
-            if old.map(Class::owner) != new.map(Class::owner) {
-                self.add_requests(old.map(Class::owner).zip(pods[0]), -1);
-                self.add_requests(new.map(Class::owner).zip(pods[1]), 1);
+            let [old, new] = [old, new].map(|class| class?.requester());
+            if old != new {
+                self.add_requests(old.zip(pods[0]), -1);
+                self.add_requests(new.zip(pods[1]), 1);
             }
         }
     }
@@ -157,7 +164,8 @@ impl PodCounter {
             available: pods(Class::Active(owner)) - unavailable,
             unavailable,
             ready: pods(Class::Active(owner)) - pods(Class::NotReady(owner)),
-            terminating: pods(Class::Terminating(owner)),
+            terminating: pods(Class::Terminating(owner)) + pods(Class::Ended(owner)),
+            ended: pods(Class::Ended(owner)),
             requested: self.requested.get(&owner).map_or([0; 2], |sums| sums.map(|sum| i64::try_from(sum).unwrap_or(i64::MAX))),
         }
     }
@@ -172,6 +180,7 @@ fn changes_node_readiness(change: &Change) -> bool {
 fn classify(cluster: &Cluster, pod: &Pod) -> Option<Class> {
     let owner = pod.metadata.controller_of()?.uid;
     Some(match (PodState::of(pod, cluster, 0)?, pod.ready_since()) {
+        (PodState::Terminating, _) if pod.has_ended() => Class::Ended(owner),
         (PodState::Terminating, _) => Class::Terminating(owner),
         (PodState::Available | PodState::Ready, Some(since)) => Class::Ready(owner, SimTime::from_api(since)),
         _ => Class::NotReady(owner),
@@ -189,6 +198,7 @@ fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[Counts<'
         let (rs, pods) = (counts.replica_set, counts.available + counts.unavailable);
         active += usize::from(pods + counts.terminating > 0 || rs.spec.replicas > 0);
         sample.available += counts.available;
+        sample.ended += counts.ended;
         sample.ready += counts.ready;
         sample.requested = add_amounts(sample.requested, counts.requested);
         sample.pods += pods;
