@@ -1,6 +1,7 @@
 //! All tests of the engine in one program, because linking is slow. `cargo test -p rollscope-tests simulation` runs one module.
 
 mod api_input;
+mod compare;
 mod compat;
 mod courses;
 mod dump_reader;

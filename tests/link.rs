@@ -3,7 +3,7 @@
 use crate::files;
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::gallery::{Example, LISTED};
-use rollscope_playground::link::{Link, LinkError, decode, encode};
+use rollscope_playground::link::{Link, LinkError, decode, decode_comparison, encode};
 use rollscope_playground::records::Moment;
 use rollscope_playground::scenario::{Scenario, parse};
 use rollscope_playground::view::{clock, snapshot};
@@ -84,8 +84,14 @@ fn every_moment_can_be_linked() {
     }
 }
 
-/// Returns what a link shows: the view, and all Pods at its moment.
+/// Returns what a link shows: the view, and all Pods at its moment, or the runs of a comparison.
 fn shown(link: &str) -> String {
+    if let Some(runs) = decode_comparison(link) {
+        let runs = runs.unwrap_or_else(|error| panic!("{link}: {error}"));
+        let comparison = runs.compare().expect("its runs have the Deployment");
+        let head = format!("{}, at {:?}, from {}\n", runs.deployment, runs.at.map(clock), clock(comparison.from()));
+        return head + &crate::compare::summary(&comparison).join("\n") + "\n";
+    }
     let scenario = decode(link).unwrap_or_else(|error| panic!("{link}: {error}")).into_scenario();
     let (name, about, view) = (scenario.name.clone(), scenario.about.clone(), scenario.view.clone());
     let mut experiment = Experiment::from_scenario(scenario);

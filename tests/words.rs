@@ -137,9 +137,15 @@ fn every_text_is_translated_and_every_translation_is_used() {
     let root = files::root();
     let mut paths =
         Vec::from(["not_modelled.rs", "hint.rs", "release.rs", "release/facts.rs"].map(|name| root.join("crates/api/src").join(name)));
-    for folder in
-        ["web/src", "crates/explain/src", "crates/figure/src", "crates/kubectl/src", "crates/manifest/src", "crates/playground/src"]
-    {
+    for folder in [
+        "web/src",
+        "crates/embed/src",
+        "crates/explain/src",
+        "crates/figure/src",
+        "crates/kubectl/src",
+        "crates/manifest/src",
+        "crates/playground/src",
+    ] {
         paths.extend(files::with_extension(folder, "rs"));
     }
     let (mut shown, mut all) = (BTreeMap::new(), BTreeSet::new());

@@ -2,6 +2,7 @@
 //! with its state and its effects; `app/keyboard.rs` lists the keys that work anywhere.
 
 mod assumptions;
+mod compare;
 mod course;
 mod display;
 mod draw;
@@ -32,6 +33,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub(crate) use assumptions::AssumptionsAction;
+pub(crate) use compare::{Choice, CompareAction, CompareView, Group, Shared};
 pub(crate) use course::handout::Handout;
 pub(crate) use course::{CourseAction, CourseMode, CourseState, OpenCourse, SHORT_PATH_FRAGMENT};
 pub(crate) use display::panels::{OpenPanels, Panel};
@@ -73,6 +75,7 @@ pub(crate) enum Action {
     Experiments(ExperimentsAction),
     Lesson(LessonAction),
     Course(CourseAction),
+    Compare(CompareAction),
 }
 
 pub(crate) enum Message {
@@ -129,6 +132,7 @@ pub(crate) struct App {
     share: share::ShareState,
     lesson: lesson::LessonState,
     course: CourseState,
+    compare: compare::CompareState,
     messages: messages::Messages,
     store: store::Store,
     after_drawing: AfterDrawing,
@@ -172,6 +176,7 @@ impl Component for App {
             share: share::ShareState::default(),
             lesson: lesson::LessonState::new(),
             course: CourseState::default(),
+            compare: compare::CompareState::default(),
             messages: messages::Messages::default(),
             store,
             after_drawing: AfterDrawing::default(),
@@ -180,6 +185,7 @@ impl Component for App {
         };
         app.open(ctx, saved);
         app.follow_run(ctx);
+        app.follow_comparison(ctx);
         app.finish_update(Redraw::Page);
         listen(ctx);
         app
@@ -209,6 +215,7 @@ impl Component for App {
             Message::StorageChanged => self.follow_storage(),
             Message::Hidden => {
                 self.time.pause();
+                self.compare.pause();
                 self.save_again_if_gone();
             }
             Message::Folded => self.display.layout = Layout::read(),
@@ -216,6 +223,7 @@ impl Component for App {
         if self.follow_run(ctx) {
             redraw = Redraw::Page;
         }
+        self.follow_comparison(ctx);
         self.finish_update(redraw)
     }
 
@@ -254,6 +262,7 @@ enum Redraw {
 
 impl App {
     fn act(&mut self, ctx: &Context<App>, action: Action) {
+        let Some(action) = self.act_if_comparing(ctx, action) else { return };
         let before = (self.branch_numbers(), self.command_count());
         let given = self.engine.branch().moment().inputs;
         let is_typed = matches!(action, Action::Terminal(_));
@@ -276,6 +285,7 @@ impl App {
             Action::Experiments(action) => return self.act_on_experiments(ctx, action),
             Action::Lesson(action) => return self.act_on_lesson(ctx, action),
             Action::Course(action) => self.act_on_course(ctx, action),
+            Action::Compare(action) => self.act_on_compare(ctx, action),
         }
         if is_command {
             self.refuse_if_too_large(before.0[0], given, is_typed);

@@ -6,9 +6,10 @@ use rollscope_api::release::Release;
 use rollscope_cluster::time::SimTime;
 use rollscope_manifest::lint::{LintOptions, Severity, find_old_manifest, find_problems_in, find_slip};
 use rollscope_manifest::slips::repair;
+use rollscope_playground::compare::Runs;
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::lesson::{self, Listed};
-use rollscope_playground::link::{LESSON_PREFIX, Link, decode, decode_lesson};
+use rollscope_playground::link::{COMPARISON_PREFIX, LESSON_PREFIX, Link, decode, decode_comparison, decode_lesson};
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::reader::{self, Content, Text};
 use rollscope_playground::scenario::{Scenario, parse_duration};
@@ -78,7 +79,8 @@ fn fragment(source: &str) -> Option<&str> {
 }
 
 impl Source {
-    /// Does the work of `read_experiment` for a source that is already read.
+    /// Returns its scenario. A lesson becomes the scenario of its commands. A plain manifest becomes a scenario that rolls out its
+    /// Deployments, and comes with the experiment at its end.
     pub(crate) fn experiment(&self) -> Result<(Scenario, Option<Experiment>), String> {
         self.experiment_in(None)
     }
@@ -91,6 +93,9 @@ impl Source {
                 return roll_out(self, release.unwrap_or_default()).map(|(scenario, experiment)| (scenario, Some(experiment)));
             }
             (_, Some(line)) => Err(format!("{name}:{line}: {NOT_UTF_8}")),
+            (Content::Link(fragment), _) if fragment.starts_with(COMPARISON_PREFIX) => {
+                Err(format!("{name}: this is a comparison: use `rollscope compare`"))
+            }
             (Content::Link(fragment), _) => decode(fragment).map(Link::into_scenario).map_err(|error| error.to_string()),
             (Content::Lesson, _) if lesson::Course::is_one(&self.text) => Err(format!("{name}: this is a course: name one of its lessons")),
             (Content::Lesson, _) => match lesson::parse(&self.text) {
@@ -104,6 +109,12 @@ impl Source {
         let mut scenario = scenario?;
         scenario.config.release = release.unwrap_or(scenario.config.release);
         Ok((scenario, None))
+    }
+
+    /// Returns the runs if it is a link to a comparison.
+    pub(crate) fn comparison(&self) -> Result<Option<Runs>, String> {
+        let Content::Link(fragment) = &self.content else { return Ok(None) };
+        decode_comparison(fragment).transpose().map_err(|error| error.to_string())
     }
 
     /// Returns which command takes the source, unless it may be a manifest.
@@ -134,17 +145,6 @@ impl Source {
             (None, None) => anstream::eprintln!("{}: {message}", self.name),
         }
     }
-}
-
-/// Reads a scenario from a file, from standard input or from a link.
-pub(crate) fn read_scenario(source: &str) -> Result<Scenario, String> {
-    read_experiment(source).map(|(scenario, _)| scenario)
-}
-
-/// Like `read_scenario`. A lesson becomes the scenario of its commands. A plain manifest becomes a scenario that rolls out its Deployments,
-/// and comes with the experiment at its end.
-pub(crate) fn read_experiment(source: &str) -> Result<(Scenario, Option<Experiment>), String> {
-    read(Path::new(source))?.experiment()
 }
 
 fn roll_out(source: &Source, release: Release) -> Result<(Scenario, Experiment), String> {

@@ -1,5 +1,6 @@
 //! Rollscope on the command line: arguments, files, colours and exit codes.
 
+mod compare;
 mod convert;
 mod default;
 mod explain;
@@ -42,6 +43,8 @@ enum Command {
     },
     /// Say why the rollouts in a dump of a cluster are stuck, what happens next, and what helps.
     Explain(explain::Arguments),
+    /// Compare two to four runs, or variations of one: how long each takes, how many Pods stay available, and the room it needs.
+    Compare(compare::Arguments),
     /// Draw an experiment at one moment as an SVG picture.
     Svg(svg::Arguments),
     /// Print a link that holds a scenario, for the page or for `rollscope run`.
@@ -90,6 +93,7 @@ fn main() -> ExitCode {
         Command::Explain(arguments) => explain::explain(&arguments),
         Command::Svg(arguments) => svg::svg(&arguments),
         Command::Run { scenario, trace, release } => run::run(&scenario, trace, release),
+        Command::Compare(arguments) => compare::compare(&arguments),
         Command::Link(arguments) => link::link(&arguments),
         Command::Lint(arguments) => lint::lint(&arguments),
         Command::Default { file, release } => default::default(&file, release),

@@ -1,16 +1,19 @@
 //! `rollscope svg`: draws an experiment at one moment as an SVG picture.
 
-use crate::input::{parse_time, print, read_scenario};
+use crate::input::{parse_time, print, read};
 use crate::limits::fail_at;
 use crate::link::note_left_out;
 use rollscope_cluster::time::SimTime;
+use rollscope_figure::comparison::Compared;
 use rollscope_figure::film::Film;
 use rollscope_figure::scene::{Scene, is_called, open};
 use rollscope_figure::style::Theme;
 use rollscope_playground::branch::HORIZON;
+use rollscope_playground::compare::Runs;
 use rollscope_playground::redact::{Masks, redact};
 use rollscope_playground::view::clock;
 use rollscope_words::Language;
+use std::path::Path;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -55,7 +58,11 @@ impl From<ThemeName> for Theme {
 }
 
 pub(crate) fn svg(arguments: &Arguments) -> Result<ExitCode, String> {
-    let (scenario, found) = redact(&read_scenario(&arguments.scenario)?, Masks::default());
+    let source = read(Path::new(&arguments.scenario))?;
+    if let Some(runs) = source.comparison()? {
+        return draw_comparison(runs, arguments);
+    }
+    let (scenario, found) = redact(&source.experiment()?.0, Masks::default());
     note_left_out(&found, "");
     if let Some(at) = arguments.at.filter(|at| *at > scenario.until + HORIZON) {
         return Err(format!("{} is more than an hour after the end of the scenario, {}", clock(at), clock(scenario.until)));
@@ -75,6 +82,22 @@ pub(crate) fn svg(arguments: &Arguments) -> Result<ExitCode, String> {
     };
     print(&format!("{picture}\n"))?;
     Ok(ExitCode::SUCCESS)
+}
+
+fn draw_comparison(runs: Runs, arguments: &Arguments) -> Result<ExitCode, String> {
+    let (mut runs, found) = runs.redact(Masks::default());
+    note_left_out(&found, "");
+    runs.deployment = arguments.deployment.clone().unwrap_or(runs.deployment);
+    runs.scenarios.iter().try_for_each(|scenario| fail_at(&arguments.scenario, scenario.limit_in_advance()))?;
+    let comparison = runs.compare().map_err(|error| error.to_string())?;
+    if let Some(at) = arguments.at.filter(|at| comparison.within(*at) != *at) {
+        let [start, end] = [SimTime::START, SimTime::NEVER].map(|time| clock(comparison.within(time)));
+        return Err(format!("{} is outside the comparison, which goes from {start} to {end}", clock(at)));
+    }
+    let now = arguments.at.or(runs.at).map_or(comparison.middle(), |at| comparison.within(at));
+    let (compared, theme) = (Compared { comparison: &comparison, now, language: arguments.lang }, arguments.theme.into());
+    let picture = if arguments.animate { compared.draw_film(arguments.width, theme) } else { compared.draw(arguments.width, theme) };
+    print(&format!("{picture}\n")).map(|()| ExitCode::SUCCESS)
 }
 
 fn parse_language(tag: &str) -> Result<Language, String> {

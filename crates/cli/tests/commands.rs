@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-const COMMANDS: [&str; 10] = ["run", "explain", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
+const COMMANDS: [&str; 11] = ["run", "explain", "compare", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
 const MANIFEST: &str = include_str!("../../../web/src/first.yaml");
 const SCENARIO: &str = include_str!("../../../tests/compat/38878c3/experiment.yaml");
 const LINKS: &str = include_str!("../../../tests/compat/38878c3/links.txt");
@@ -191,6 +191,39 @@ fn lint_prints_json() {
         assert_keys(&report, "kubectl stdout strict lenient strictStatus yamlStrict yamlError positions");
         assert_keys(&report, "errors statusMessage orderVaries warnings notModelled hints");
         report.as_object().expect("it has keys").keys().for_each(|key| assert_has(DOCUMENT, &format!("`{key}`")));
+    }
+}
+
+#[test]
+fn compare_takes_files_variations_and_its_own_links() {
+    let folder = Folder::new("compare");
+    folder.write("recreate.yaml", &MANIFEST.replace("\nspec:\n", "\nspec:\n  strategy: {type: Recreate}\n"));
+    let table = folder.run("compare web.yaml recreate.yaml --set failure=pull", 0).out;
+    assert_has(&table, "\nB  type: Recreate  (recreate.yaml)\n");
+    assert_has(&table, "C does not complete: the image nginx:1.7.10 cannot be pulled.");
+    let line = "compare #scenario/frontend --set spec.strategy.rollingUpdate.maxSurge=5,maxUnavailable=0 --set strategy=Recreate";
+    let runs = folder.run(&format!("{line} -o json"), 0).values().remove(0)["runs"].take();
+    assert_eq!(runs[1]["differences"], json!(["maxSurge: 5", "maxUnavailable: 0"]));
+    assert_eq!(
+        [&runs[2]["completeAfterSeconds"], &runs[2]["noneAvailableSeconds"], &runs[2]["stuck"]],
+        [&json!(16.0), &json!(9.0), &Value::Null]
+    );
+    runs[0].as_object().expect("it has keys").keys().for_each(|key| assert_has(DOCUMENT, &format!("`{key}`")));
+    let link = folder.run(&format!("{line} -o link"), 0).out;
+    assert_eq!(folder.run(&format!("compare {link}"), 0).out, folder.run(line, 0).out);
+    assert_has(&folder.run(&format!("svg {link} --at 0:40"), 0).out, ">Three ways to roll out v3<");
+    assert_has(&folder.run(&format!("svg {link} --at 9:00"), 2).err, "9:00 is outside the comparison, which goes from 0:25 to 1:30");
+    assert_has(&folder.run(&format!("run {link}"), 2).err, "this is a comparison: use `rollscope compare`");
+    for (arguments, message) in [
+        ("", "there is only one run"),
+        ("web.yaml web.yaml web.yaml --set seed=1", "these are 5 runs"),
+        ("--set surge=1", "--set surge=1: want spec.FIELD, maxSurge"),
+        ("--set spec.surge=1", "there is no such field"),
+        ("--set maxSurge=0,maxUnavailable=0", "may not be 0 when `maxSurge` is 0"),
+        ("--set spec.template.spec.containers[0].image=a", "has no effect"),
+        ("web.yaml --deployment api", "Run A has no Deployment api."),
+    ] {
+        assert_has(&folder.run(&format!("compare web.yaml {arguments}"), 2).err, message);
     }
 }
 

@@ -1,8 +1,11 @@
 //! The engine of figures in other pages, for `web/embed/embed.js`. It has neither the terminal nor the editor of the page.
 
+mod compared;
 mod player;
 
+use compared::ComparisonPlayer;
 use player::Player;
+use rollscope_figure::element::Element;
 use rollscope_figure::parts::Size;
 use rollscope_playground::link;
 use rollscope_playground::scenario::parse;
@@ -16,8 +19,30 @@ pub fn load_words(tag: &str, json: &str) {
     Language::from_tag(tag).unwrap_or_default().load(json);
 }
 
+/// One experiment, or a comparison. [`Figure`] describes the methods.
+trait Show {
+    fn prepare(&mut self, steps: u32) -> Result<bool, String>;
+    fn stage(&self, width: u32, is_chart: bool) -> Element;
+    fn stills(&self) -> Vec<Element>;
+    fn strip(&self, size: Size) -> Element;
+    fn title(&self) -> String;
+    fn caption(&self) -> String;
+    fn description(&self) -> String;
+    fn deployment(&self) -> String;
+    fn now(&self) -> SimTime;
+    fn place(&self) -> f64;
+    fn seek(&mut self, time: SimTime);
+    fn seek_place(&mut self, place: f64);
+    fn play(&mut self, milliseconds: f64) -> bool;
+    fn step(&mut self) -> bool;
+    fn next_event(&mut self) -> bool;
+    fn run(&mut self, line: &str) -> String;
+    fn set_language(&mut self, language: Language);
+    fn link(&self) -> String;
+}
+
 #[wasm_bindgen]
-pub struct Figure(Player);
+pub struct Figure(Box<dyn Show>);
 
 #[wasm_bindgen]
 impl Figure {
@@ -28,6 +53,9 @@ impl Figure {
         let language = Language::from_tag(language).unwrap_or_default();
         let scenario = if is_link {
             let problem = |error: link::LinkError| format!("{}{}{}", error.problem(language), language.word(" "), error.advice(language));
+            if let Some(runs) = link::decode_comparison(source) {
+                return Ok(Figure(Box::new(ComparisonPlayer::new(runs.map_err(problem)?, seconds.map(time), language))));
+            }
             link::decode(source).map_err(problem)?.into_scenario()
         } else {
             parse(source, None).map_err(|error| format!("{}:{}: {}", error.at.line, error.at.column, language.translate(&error.message)))?
@@ -35,7 +63,7 @@ impl Figure {
         if let Some(met) = scenario.limit_in_advance() {
             return Err(language.translate(&met.message()));
         }
-        Ok(Figure(Player::new(scenario, seconds.map(time), language)))
+        Ok(Figure(Box::new(Player::new(scenario, seconds.map(time), language))))
     }
 
     /// Computes up to so many steps. Returns whether the figure can be drawn; until then, call it again. Fails with a sentence if the
@@ -51,39 +79,39 @@ impl Figure {
 
     /// Draws the pictures of `index.html` as SVG. The build calls it.
     pub fn stills(&self) -> String {
-        self.0.scene().draw_stills().iter().map(ToString::to_string).collect()
+        self.0.stills().iter().map(ToString::to_string).collect()
     }
 
     /// Draws the chart behind the slider as SVG.
     pub fn strip(&self, width: u32, height: u32) -> String {
-        self.0.scene().draw_strip(Size { width, height }).to_string()
+        self.0.strip(Size { width, height }).to_string()
     }
 
     pub fn title(&self) -> String {
-        self.0.scene().title()
+        self.0.title()
     }
 
     pub fn caption(&self) -> String {
-        self.0.scene().caption()
+        self.0.caption()
     }
 
     /// Describes the moment for those who cannot see it.
     pub fn description(&self) -> String {
-        self.0.scene().description()
+        self.0.description()
     }
 
     /// Returns the Deployment as `namespace/name`. Empty if there is none.
     pub fn deployment(&self) -> String {
-        self.0.scene().deployment.as_ref().map(|deployment| deployment.key.clone()).unwrap_or_default()
+        self.0.deployment()
     }
 
     /// Returns the time as `1:53`.
     pub fn clock(&self) -> String {
-        clock(self.0.scene().now)
+        clock(self.0.now())
     }
 
     pub fn seconds(&self) -> f64 {
-        self.0.scene().now.millis() as f64 / 1_000.0
+        self.0.now().millis() as f64 / 1_000.0
     }
 
     /// Returns the place on the time axis, in per cent.

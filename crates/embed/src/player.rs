@@ -1,6 +1,8 @@
 //! Plays an experiment along the time axis of its chart.
 
+use crate::Show;
 use rollscope_figure::element::Element;
+use rollscope_figure::parts::Size;
 use rollscope_figure::scene::{Scene, middle_of_last_rollout};
 use rollscope_playground::branch::{Branch, HORIZON, Moved};
 use rollscope_playground::chart::{ShownTime, time_axis};
@@ -60,9 +62,11 @@ impl Player {
             is_ready: false,
         }
     }
+}
 
+impl Show for Player {
     /// Computes up to so many steps of the past and the future. Returns whether the figure can be drawn; until then, call it again.
-    pub(crate) fn prepare(&mut self, mut steps: u32) -> Result<bool, String> {
+    fn prepare(&mut self, mut steps: u32) -> Result<bool, String> {
         if self.is_ready {
             return Ok(true);
         }
@@ -88,40 +92,64 @@ impl Player {
         Ok(true)
     }
 
-    pub(crate) fn scene(&self) -> &Scene {
-        &self.scene
+    fn stills(&self) -> Vec<Element> {
+        self.scene.draw_stills().into_iter().collect()
     }
 
-    pub(crate) fn place(&self) -> f64 {
+    fn strip(&self, size: Size) -> Element {
+        self.scene.draw_strip(size)
+    }
+
+    fn title(&self) -> String {
+        self.scene.title()
+    }
+
+    fn caption(&self) -> String {
+        self.scene.caption()
+    }
+
+    fn description(&self) -> String {
+        self.scene.description()
+    }
+
+    fn deployment(&self) -> String {
+        self.scene.deployment.as_ref().map(|deployment| deployment.key.clone()).unwrap_or_default()
+    }
+
+    fn now(&self) -> SimTime {
+        self.scene.now
+    }
+
+    fn place(&self) -> f64 {
         self.place
     }
 
-    pub(crate) fn stage(&self, width: u32, is_chart: bool) -> Element {
+    fn stage(&self, width: u32, is_chart: bool) -> Element {
         if is_chart { self.scene.draw_chart(&self.moments, width) } else { self.scene.draw_stage(&self.moments, width) }
     }
 
-    pub(crate) fn set_language(&mut self, language: Language) {
+    fn set_language(&mut self, language: Language) {
         if language != self.language {
             self.language = language;
             self.plan();
         }
     }
 
-    pub(crate) fn seek(&mut self, time: SimTime) {
+    fn seek(&mut self, time: SimTime) {
         // Time that nobody has computed may take long to reach.
         let end = SimTime::from_millis(self.scene.axis.end());
         self.travel(|branch| branch.seek(time.min(end)));
     }
 
     /// Moves to a place on the time axis, in per cent.
-    pub(crate) fn seek_place(&mut self, place: f64) {
+    fn seek_place(&mut self, place: f64) {
         let time = SimTime::from_millis(self.scene.axis.time_at(place));
         self.travel(|branch| branch.seek(time));
         self.place = place.clamp(0.0, END);
     }
 
     /// Lets so many milliseconds of real time pass. Returns `false` at the end of the chart.
-    pub(crate) fn play(&mut self, milliseconds: f64) -> bool {
+    fn play(&mut self, milliseconds: f64) -> bool {
         let axis = &self.scene.axis;
         let folded: u64 = axis.quiet.iter().filter(|quiet| quiet.is_folded).map(|quiet| quiet.length()).sum();
         let visible = (axis.end() - axis.start()).saturating_sub(folded) as f64;
@@ -130,22 +158,22 @@ impl Player {
     }
 
     /// Moves to right after the next action of a controller. Returns `false` if there is none.
-    pub(crate) fn step(&mut self) -> bool {
+    fn step(&mut self) -> bool {
         self.travel(Branch::step_forward) == Moved::There
     }
 
     /// Returns `false` if there is no later event.
-    pub(crate) fn next_event(&mut self) -> bool {
+    fn next_event(&mut self) -> bool {
         self.travel(Branch::next_event) == Moved::There
     }
 
     /// Returns the fragment of a link to this moment, without the values of Secrets.
-    pub(crate) fn link(&self) -> String {
+    fn link(&self) -> String {
         encode(&redact(&self.experiment.branch().to_file(&self.name, &self.about), Masks::default()).0)
     }
 
     /// Runs a kubectl command now and returns what it prints at once. Afterwards, `prepare` has to compute the future again.
-    pub(crate) fn run(&mut self, line: &str) -> String {
+    fn run(&mut self, line: &str) -> String {
         let commands = match read_lines(line) {
             Ok(commands) => commands,
             Err(unreadable) => return unreadable.reason.to_string(),
@@ -163,7 +191,9 @@ impl Player {
         let lines: Vec<&str> = process.out.iter().chain(&process.err).map(|line| line.text.as_str()).collect();
         lines.join("\n")
     }
+}
 
+impl Player {
     fn travel<T>(&mut self, travel: impl FnOnce(&mut Branch) -> T) -> T {
         let result = travel(self.experiment.branch_mut());
         self.look();
@@ -225,12 +255,12 @@ mod tests {
     #[test]
     fn time_passes_until_the_end_of_the_chart() {
         let mut player = player(Some(31_000));
-        assert_eq!(player.scene().now, SimTime::from_millis(31_000));
+        assert_eq!(player.scene.now, SimTime::from_millis(31_000));
         let height = |player: &Player| player.stage(680, false).attributes.iter().find(|(name, _)| *name == "height").cloned();
         let before = height(&player);
         let frames = (1..).take_while(|_| player.play(50.0)).count();
         assert!((100..=400).contains(&frames), "{frames} frames of 50 ms");
-        assert_eq!(player.scene().now.millis(), player.scene().axis.end());
+        assert_eq!(player.scene.now.millis(), player.scene.axis.end());
         assert_eq!(height(&player), before, "nothing moves below the Pods");
     }
 
@@ -241,8 +271,8 @@ mod tests {
         let scenario = decode(&before.link()).expect("the link is intact").into_scenario();
         let mut after = Player::new(scenario, None, Language::En);
         while !after.prepare(500).expect("it is within the limits") {}
-        assert_eq!(after.scene().deployment, before.scene().deployment);
-        assert_eq!(after.scene().now, before.scene().now);
+        assert_eq!(after.scene.deployment, before.scene.deployment);
+        assert_eq!(after.scene.now, before.scene.now);
     }
 
     #[test]
@@ -258,9 +288,9 @@ mod tests {
         let mut player = player(Some(31_000));
         assert_eq!(player.run("kubectl scale deployment/frontend --replicas=3"), "deployment.apps/frontend scaled");
         while !player.prepare(500).expect("it is within the limits") {}
-        assert_eq!(player.scene().now, SimTime::from_millis(31_000));
+        assert_eq!(player.scene.now, SimTime::from_millis(31_000));
         player.seek(SimTime(u64::MAX));
-        assert_eq!(player.scene().deployment.as_ref().map(|deployment| deployment.pods), Some(3));
+        assert_eq!(player.scene.deployment.as_ref().map(|deployment| deployment.pods), Some(3));
     }
 
     #[test]
@@ -277,6 +307,6 @@ mod tests {
     fn no_time_is_too_late() {
         let mut player = player(Some(u64::MAX / 1_000_000));
         player.seek(SimTime(u64::MAX));
-        assert_eq!(player.scene().now.millis(), player.scene().axis.end());
+        assert_eq!(player.scene.now.millis(), player.scene.axis.end());
     }
 }

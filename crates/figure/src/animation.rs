@@ -4,6 +4,7 @@
 //! one strip, so that a Pod's states are drawn once for all Pods.
 
 use crate::element::{Area, Element, Node, number};
+use crate::picture::Block;
 use std::borrow::Borrow;
 use std::fmt::Write;
 use std::time::Duration;
@@ -36,6 +37,16 @@ struct Strip {
 impl Animation {
     pub(crate) fn new(frames: usize, still: usize) -> Animation {
         Animation { still, frames, strips: Vec::new(), keyframes: Vec::new() }
+    }
+
+    /// Merges the blocks of all moments, each with those in the same place.
+    pub(crate) fn merge_blocks(&mut self, frames: &[Vec<Block>]) -> Vec<Block> {
+        let still = &frames[self.still];
+        let merge = |(index, block): (usize, &Block)| {
+            let group = |blocks: &Vec<Block>| Element::new("g").with_all(blocks[index].elements.clone());
+            Block { height: block.height, elements: vec![self.merge(&frames.iter().map(group).collect::<Vec<_>>())] }
+        };
+        still.iter().enumerate().map(merge).collect()
     }
 
     /// Merges drawings of an element at all moments. They may differ in the contents of changing areas, and in places.

@@ -14,6 +14,8 @@ pub(crate) struct Canvas<'a> {
     pub(crate) height: f64,
     /// How many Pods the height stands for.
     pub(crate) most: i32,
+    /// Begins the ids of its elements, so that several charts can be in one document.
+    pub(crate) name: &'static str,
     /// The first row that is visible.
     first: usize,
 }
@@ -31,7 +33,7 @@ impl<'a> Canvas<'a> {
         let first = chart.times.partition_point(|&time| time <= axis.start()).saturating_sub(1);
         let columns = [&chart.pods, &chart.ceiling, &chart.available];
         let most = columns.into_iter().filter_map(|column| column.iter().skip(first).copied().max()).max();
-        Canvas { chart, axis, room, top, height, most: most.unwrap_or(0).max(3), first }
+        Canvas { chart, axis, room, top, height, most: most.unwrap_or(0).max(3), name: "band", first }
     }
 
     pub(crate) fn x(&self, millis: u64) -> f64 {

@@ -57,7 +57,7 @@ fn curves(canvas: &Canvas<'_>, language: Language, now: SimTime) -> Vec<Element>
 }
 
 /// Draws the Pods of each ReplicaSet, stacked with the newest one at the bottom.
-fn areas(canvas: &Canvas<'_>) -> Vec<Element> {
+pub(crate) fn areas(canvas: &Canvas<'_>) -> Vec<Element> {
     let mut low = vec![0; canvas.chart.times.len()];
     let mut elements = Vec::new();
     for (index, band) in canvas.chart.bands.iter().enumerate() {
@@ -70,7 +70,7 @@ fn areas(canvas: &Canvas<'_>) -> Vec<Element> {
         if fill.is_empty() {
             continue;
         }
-        let id = format!("band-{index}");
+        let id = format!("{}-{index}", canvas.name);
         let tint = Element::new("g").set("fill-opacity", ".34").with(Element::path(fill).set("id", id.as_str()));
         let texture = texture(band.hue).map(|_| Element::reference(&id).set("fill", format!("url(#texture-{})", band.hue)));
         let group = Element::new("g").class(format!("hue{}", band.hue)).with(tint).with_all(texture);
@@ -102,7 +102,7 @@ fn future(canvas: &Canvas<'_>, now: SimTime) -> Element {
 }
 
 /// Draws the available Pods as a line, and the bounds with hatching on their forbidden side.
-fn lines(canvas: &Canvas<'_>) -> Vec<Element> {
+pub(crate) fn lines(canvas: &Canvas<'_>) -> Vec<Element> {
     let column = |figures: &[i32]| canvas.levels(|row| figures[row]);
     let available = steps(&column(&canvas.chart.available), |pods| canvas.y(*pods));
     let halo = Element::path(available.as_str()).outlined(5.0).class("sheet");
@@ -122,7 +122,7 @@ fn lines(canvas: &Canvas<'_>) -> Vec<Element> {
 }
 
 /// Draws a long time in which nothing happens as a gap, with its length if there is room.
-fn fold(canvas: &Canvas<'_>, language: Language, quiet: Quiet) -> Vec<Element> {
+pub(crate) fn fold(canvas: &Canvas<'_>, language: Language, quiet: Quiet) -> Vec<Element> {
     let (from, to) = (canvas.x(quiet.from), canvas.x(quiet.to));
     let (top, bottom) = (canvas.top - OVERHANG, canvas.top + canvas.height);
     let gap = Element::rect(from, top, to - from, bottom + 1.0 - top).class("sheet");
@@ -152,7 +152,7 @@ fn bound_labels(canvas: &Canvas<'_>, labels: &[(i32, String)]) -> Vec<Element> {
 }
 
 /// Writes round times below the chart, except where the clock or folded time is.
-fn times(canvas: &Canvas<'_>, now: SimTime) -> Vec<Element> {
+pub(crate) fn times(canvas: &Canvas<'_>, now: SimTime) -> Vec<Element> {
     let steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600];
     let folds = || canvas.axis.quiet.iter().filter(|quiet| quiet.is_folded);
     let (start, end) = (canvas.axis.start() / 1_000, canvas.axis.end() / 1_000);
@@ -168,7 +168,7 @@ fn times(canvas: &Canvas<'_>, now: SimTime) -> Vec<Element> {
         let touches_fold = folds().any(|fold| right > canvas.x(fold.from) && left < canvas.x(fold.to));
         let is_covered = (x - canvas.x(now.millis())).abs() < (width + flag_width(canvas)) / 2.0 + 4.0;
         let label = (!is_covered).then(|| AXIS.draw_in("faint mid", width / 2.0, 11.0, &text));
-        let area = Area { x: left, y: BOTTOM + 6.0, width, height: 15.0 };
+        let area = Area { x: left, y: canvas.top + canvas.height + 6.0, width, height: 15.0 };
         (is_inside && !touches_fold).then(|| Element::changing(area).with_all(label))
     };
     (start.div_ceil(step)..=end / step).filter_map(draw).collect()
@@ -180,17 +180,18 @@ fn flag_width(canvas: &Canvas<'_>) -> f64 {
 }
 
 /// Draws the present as a line.
-fn playhead(canvas: &Canvas<'_>, now: SimTime) -> Element {
+pub(crate) fn playhead(canvas: &Canvas<'_>, now: SimTime) -> Element {
     let line = Element::rect(-1.0, 0.0, 2.0, canvas.height + OVERHANG + 4.0);
     Element::group_at(canvas.x(now.millis()), canvas.top - OVERHANG).with(line)
 }
 
 /// Writes the present time below its line.
-fn flag(canvas: &Canvas<'_>, now: SimTime) -> Element {
+pub(crate) fn flag(canvas: &Canvas<'_>, now: SimTime) -> Element {
     let (x, width) = (canvas.x(now.millis()), flag_width(canvas));
     let middle = x.clamp(canvas.room.from + width / 2.0, (canvas.room.end() - width / 2.0).max(canvas.room.from + width / 2.0));
     let time = AXIS_STRONG.draw_in("sheet mid", width / 2.0, 12.5, &clock(now));
     let time = Element::changing(Area { x: 0.0, y: 0.0, width, height: 17.0 }).with(time);
-    let flag = Element::group_at(middle - width / 2.0, BOTTOM + 4.0).with(Element::rect(0.0, 0.0, width, 17.0).set("rx", 2.0));
+    let flag =
+        Element::group_at(middle - width / 2.0, canvas.top + canvas.height + 4.0).with(Element::rect(0.0, 0.0, width, 17.0).set("rx", 2.0));
     flag.with(time)
 }

@@ -7,6 +7,7 @@ mod animation;
 pub mod bars;
 mod canvas;
 mod chart;
+pub mod comparison;
 pub mod element;
 pub mod film;
 pub mod glyphs;

@@ -58,7 +58,7 @@ impl Scene {
     }
 }
 
-fn root(width: f64, height: f64) -> Element {
+pub(crate) fn root(width: f64, height: f64) -> Element {
     let root = Element::new("svg").set("width", width).set("height", height).set("viewBox", format!("0 0 {width} {height}"));
     root.set("xml:space", "preserve").set("aria-hidden", "true").set("fill", "currentColor").class("ink")
 }

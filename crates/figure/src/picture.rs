@@ -62,11 +62,7 @@ impl Film {
             self.frames.iter().map(|frame| blocks(&plan, &self.still, Some(&frame.deployment), frame.now)).collect();
         let still = self.frames.iter().position(|frame| frame.now >= self.still.now).unwrap_or_default();
         let mut animation = Animation::new(frames.len(), still);
-        let mut merge = |(index, block): (usize, &Block)| {
-            let group = |blocks: &Vec<Block>| Element::new("g").with_all(blocks[index].elements.clone());
-            Block { height: block.height, elements: vec![animation.merge(&frames.iter().map(group).collect::<Vec<_>>())] }
-        };
-        let mut merged: Vec<Block> = frames[still].iter().enumerate().map(&mut merge).collect();
+        let mut merged = animation.merge_blocks(&frames);
         let summary = self.summary();
         merged.extend(sentence(&plan, &summary));
         merged.extend(footnote(&plan, self.still.left_out.as_deref()));
@@ -94,18 +90,18 @@ fn blocks(plan: &Plan, scene: &Scene, deployment: Option<&DeploymentView>, now: 
     blocks
 }
 
-struct Document {
-    style: String,
-    definitions: Vec<Element>,
-    title: String,
+pub(crate) struct Document {
+    pub(crate) style: String,
+    pub(crate) definitions: Vec<Element>,
+    pub(crate) title: String,
     /// For those who cannot see the picture.
-    description: String,
+    pub(crate) description: String,
     /// The name of the Deployment.
-    name: String,
+    pub(crate) name: String,
 }
 
 impl Document {
-    fn draw(self, plan: &Plan, blocks: Vec<Block>) -> Element {
+    pub(crate) fn draw(self, plan: &Plan, blocks: Vec<Block>) -> Element {
         let (header, width) = (header(plan, &self.title, &self.name), plan.width);
         let (height, elements) = stack(blocks, header.height, width);
         let frame = [("rule", 0.0, 6.0), ("sheet", 1.0, 5.0)].map(|(colour, margin, radius)| {
@@ -152,7 +148,7 @@ fn header(plan: &Plan, title: &str, name: &str) -> Block {
     Block { height: 42.0 + (lines.len() - 1) as f64 * LINE, elements }
 }
 
-fn sentence(plan: &Plan, runs: &[Run]) -> Option<Block> {
+pub(crate) fn sentence(plan: &Plan, runs: &[Run]) -> Option<Block> {
     let most = if plan.is_narrow { MOST_LINES_IF_NARROW } else { MOST_LINES };
     let lines = balance(runs, BODY, plan.width - 2.0 * MARGIN, most);
     let height = lines.len() as f64 * LINE + 18.0;
@@ -191,12 +187,12 @@ pub(crate) fn definitions(plan: &Plan, moments: &[DeploymentView], chart: &Chart
     }
     let leaving: BTreeSet<u8> = replica_sets().filter(|rs| rs.terminating > 0).map(|rs| rs.hue).collect();
     let textures: BTreeSet<u8> = chart.bands.iter().map(|band| band.hue).collect();
-    let hatch = |id: &str, colour: &str| {
-        let lines = Element::path("M-1 1 1-1M0 4 4 0M3 5 5 3").outlined(1.0);
-        pattern(id, 4.0).class(colour).with(lines)
-    };
     let glyphs = glyphs.into_iter().map(Glyph::definition);
     let tiles = tiles.into_iter().map(|(state, hue)| tile_pattern(state, hue));
     let leaving = leaving.into_iter().map(|hue| hatch(&format!("leaving-{hue}"), &format!("hue{hue}")));
     glyphs.chain(tiles).chain([hatch("hatching", "ink")]).chain(leaving).chain(textures.into_iter().filter_map(texture)).collect()
+}
+
+pub(crate) fn hatch(id: &str, colour: &str) -> Element {
+    pattern(id, 4.0).class(colour).with(Element::path("M-1 1 1-1M0 4 4 0M3 5 5 3").outlined(1.0))
 }

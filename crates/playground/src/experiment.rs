@@ -107,6 +107,19 @@ impl Experiment {
         self.branch_mut().forget_later_inputs();
     }
 
+    /// Adds a branch at time zero, without showing it. Returns its index.
+    pub fn add_branch(&mut self, scenario: Scenario, forked_at: SimTime) -> usize {
+        let mut branch = Branch::new(scenario.config, scenario.steps);
+        self.branches_created += 1;
+        (branch.forked_at, branch.number) = (Some(forked_at), self.branches_created);
+        self.branches.push(branch);
+        self.branches.len() - 1
+    }
+
+    pub(crate) fn with_only_shown_branch(&self) -> Experiment {
+        Experiment { branches: vec![self.branch().clone()], current: 0, ..*self }
+    }
+
     /// Starts a new branch with the same inputs. The user has not seen the later ones in it.
     fn begin_branch(&mut self) {
         let mut branch = self.branch().clone();

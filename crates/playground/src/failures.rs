@@ -318,7 +318,7 @@ fn image_failure(behaviour: &ImageBehaviour, working: &ImageBehaviour) -> Option
 }
 
 /// Adds a failure to the behaviour of an image. Its containers need as long to become ready as ever, so most of them crash before that.
-fn failing(working: &ImageBehaviour, failure: ImageFailure) -> ImageBehaviour {
+pub(crate) fn failing(working: &ImageBehaviour, failure: ImageFailure) -> ImageBehaviour {
     let start = working.start.clone().or(Some(Delay::InTurn(vec![START])));
     let working = working.clone();
     match failure {

@@ -22,6 +22,7 @@ pub mod assumptions;
 pub mod branch;
 pub mod chart;
 pub mod command;
+pub mod compare;
 pub mod dump;
 pub mod editing;
 pub mod experiment;

@@ -11,10 +11,11 @@
 //! format of what is deflated
 //! ```
 //!
-//! `l1:` and a lesson is the same for a lesson, which is Markdown.
+//! `l1:` and a lesson is the same for a lesson, which is Markdown. `c1:` holds a comparison, as `compare/stored.rs` writes it.
 //!
 //! Later formats keep this frame, so that every release can tell a newer link from a damaged one. `tests/links` holds links of all formats.
 
+use crate::compare::Runs;
 use crate::gallery::Example;
 use crate::scenario::{Scenario, ScenarioError, parse};
 use base64::Engine;
@@ -32,6 +33,8 @@ const FORMAT: u32 = 1;
 const PREFIX: &str = "s1:";
 /// The beginning of a link that holds a lesson.
 pub const LESSON_PREFIX: &str = "l1:";
+/// The beginning of a link that holds a comparison.
+pub const COMPARISON_PREFIX: &str = "c1:";
 const EXAMPLE_PREFIX: &str = "scenario/";
 /// Lengths in characters of the parts between the prefix and the scenario.
 const LENGTH_DIGITS: usize = 4;
@@ -123,6 +126,11 @@ pub fn encode_lesson(text: &str) -> String {
     pack(LESSON_PREFIX, text)
 }
 
+/// Returns the fragment of a link that holds a comparison.
+pub fn encode_comparison(runs: &Runs) -> String {
+    pack(COMPARISON_PREFIX, &runs.to_text())
+}
+
 fn pack(prefix: &str, text: &str) -> String {
     let mut packed = deflate(text.as_bytes());
     let mut text = URL_SAFE_NO_PAD.encode(&packed);
@@ -135,8 +143,11 @@ fn pack(prefix: &str, text: &str) -> String {
     format!("{prefix}{length}{}{text}", checksum(prefix, &length, &text))
 }
 
-/// Reads the fragment of a link, without the `#`. Ignores what was pasted after the link.
+/// Reads the fragment of a link, without the `#`. Ignores what was pasted after the link. Of a comparison, it returns the first run.
 pub fn decode(fragment: &str) -> Result<Link, LinkError> {
+    if let Some(runs) = decode_comparison(fragment) {
+        return runs.map(|runs| Link::Scenario(Box::new(runs.into_first())));
+    }
     if let Some(name) = fragment.strip_prefix(EXAMPLE_PREFIX) {
         let name = name.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default();
         return Example::find(name).map(Link::Example).ok_or_else(|| LinkError::NoExample(name.to_string()));
@@ -149,6 +160,12 @@ pub fn decode(fragment: &str) -> Result<Link, LinkError> {
 /// Reads the text of a lesson from the fragment of a link.
 pub fn decode_lesson(fragment: &str) -> Result<String, LinkError> {
     unpack(LESSON_PREFIX, fragment)
+}
+
+/// Reads a comparison from the fragment of a link. Returns `None` for other kinds of links.
+pub fn decode_comparison(fragment: &str) -> Option<Result<Runs, LinkError>> {
+    let is_one = fragment.strip_prefix('c').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+    is_one.then(|| Runs::parse(&unpack(COMPARISON_PREFIX, fragment)?).map_err(LinkError::NewerScenario))
 }
 
 fn unpack(prefix: &str, fragment: &str) -> Result<String, LinkError> {

@@ -60,8 +60,12 @@ fn affects_pods(resource: Resource, cluster: &Cluster) -> bool {
 impl Branch {
     /// Returns the index of the last input so far that gave a Deployment, `namespace/name`, a template.
     pub(crate) fn last_new_template(&self, deployment: &str) -> usize {
-        let gives_template = |&input: &usize| self.reach(input).is_some_and(|reach| reach.templates.contains(deployment));
-        (0..self.moment().inputs).rfind(gives_template).unwrap_or(0)
+        self.new_templates(deployment).take_while(|&input| input < self.moment().inputs).last().unwrap_or(0)
+    }
+
+    /// Iterates over the indices of the known inputs that create a Deployment, `namespace/name`, or give it another template.
+    pub(crate) fn new_templates(&self, deployment: &str) -> impl Iterator<Item = usize> {
+        self.history.reaches.iter().enumerate().filter(move |(_, reach)| reach.templates.contains(deployment)).map(|(index, _)| index)
     }
 
     /// Returns whether an input may matter for a Deployment, `namespace/name`. A command that has changed nothing does not.

@@ -8,7 +8,7 @@ use rollscope_manifest::slips;
 use rollscope_words::key;
 
 /// The fragments of Rollscope's links begin with one of these.
-const FRAGMENTS: [&str; 5] = ["s1:", "l1:", "scenario/", "lesson/", "course/"];
+const FRAGMENTS: [&str; 6] = ["s1:", "l1:", "c1:", "scenario/", "lesson/", "course/"];
 /// The fences that only a lesson has.
 const LESSON_BLOCKS: [&str; 4] = ["console", "predict", "goal", "yaml cluster"];
 

@@ -55,9 +55,16 @@ impl Found {
 
 /// Returns a scenario with placeholders for the selected values.
 pub fn redact(scenario: &Scenario, masks: Masks) -> (Scenario, Found) {
-    let (mut redacted, redactor) = Redactor::read_all(masks, &|redactor| redactor.scenario(scenario));
+    let (mut redacted, found) = redact_all(std::slice::from_ref(scenario), masks);
+    (redacted.swap_remove(0), found)
+}
+
+/// Redacts scenarios together: a value that is a Secret in one of them is left out of all.
+pub(crate) fn redact_all(scenarios: &[Scenario], masks: Masks) -> (Vec<Scenario>, Found) {
+    let read = |redactor: &mut Redactor| scenarios.iter().map(|scenario| redactor.scenario(scenario)).collect::<Vec<_>>();
+    let (mut redacted, redactor) = Redactor::read_all(masks, &read);
     if redactor.placeholders.may_change_templates {
-        names::follow(scenario, &mut redacted);
+        scenarios.iter().zip(&mut redacted).for_each(|(original, redacted)| names::follow(original, redacted));
     }
     (redacted, redactor.found)
 }

@@ -192,6 +192,8 @@ impl App {
         }
         if self.display.is_help_open || self.experiments.is_open || self.lesson.is_list_open {
             (self.display.is_help_open, self.experiments.is_open, self.lesson.is_list_open) = (false, false, false);
+        } else if self.compare.is_open() {
+            self.escape_comparison();
         } else if self.display.details.is_some() {
             self.close_details();
         } else if !self.cancel_aim() && self.display.stage.marked.take().is_none() {

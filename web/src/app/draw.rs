@@ -4,8 +4,8 @@ use super::{Action, App, ExperimentsAction, NextStep, OpenPanels, Panel, Phase};
 use crate::browser::dom;
 use crate::browser::room::STAGE_ID;
 use crate::components::{
-    DetailPanel, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar, PanelNames, Records,
-    Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
+    Compare, DetailPanel, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar, PanelNames,
+    Records, Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
 };
 use crate::engine::page::Selection;
 use crate::engine::page::forecast::Outlook;
@@ -45,7 +45,7 @@ impl App {
         let (line, notice) = self.messages.shown(!layout.has_one_panel);
         let writing = self.lesson.writing.as_ref();
         let hides_cause = self.lesson.hides_cause();
-        let has_names = !self.lesson.hides_run() && writing.is_none();
+        let has_names = !self.lesson.hides_run() && writing.is_none() && !self.compare.is_open();
         // The address keeps its link.
         let skip = Callback::from(|event: MouseEvent| {
             event.prevent_default();
@@ -60,26 +60,23 @@ impl App {
                 <div class={self.layout_classes(&shown, visit)} key={tag}>
                     <TopBar name={self.experiments.shown_name()} status={line.filter(|_| lesson.is_none_or(|lesson| lesson.has_goal()))} settings={settings.clone()}
                         lesson={lesson.map(|lesson| lesson.title.clone())} panels={(!layout.is_phone && has_names).then(|| shown.clone())} {hides_cause} act={act.clone()} />
-                    <NoticeBar {notice} refusal={self.store.refusal()} is_lesson={lesson.is_some()} watched={self.experiments.watched()} act={act.clone()} />
+                    <NoticeBar {notice} refusal={self.store.refusal()} is_lesson={lesson.is_some()} watched={self.experiments.watched().filter(|_| !self.compare.is_open())} act={act.clone()} />
                     if let Some(lesson) = lesson {
                         <LessonPanel view={lesson.clone()} run={self.lesson.run.view.clone()} is_presenting={settings.is_projector} act={act.clone()} />
                     }
                     if let Some(writing) = writing {
                         <LessonText writing={writing.clone()} act={act.clone()} />
                     }
-                    <Stage snapshot={page.snapshot.clone()} choices={self.display.stage.clone()} aimed={page.failures.aimed_pods.clone()}
-                        is_fast={self.time.is_fast()} has_commands_ahead={page.clock.has_commands_ahead} preview={page.preview.clone()}
-                        fixes={page.fixes.clone()} is_manifest_open={shown.has(Panel::Manifest)} progress={page.progress} next_step={self.next_step(&shown)} {visit}
-                        is_playing={self.time.is_playing()} act={act.clone()} />
+                    { self.draw_stage(&shown, visit) }
                     if layout.is_phone && has_names {
                         <PanelNames visible={shown.clone()} {hides_cause} act={act.clone()} />
                     }
                     { self.draw_right_column(&shown, visit) }
-                    if !self.lesson.hides_run() {
+                    if !self.lesson.hides_run() && !self.compare.is_open() {
                         { self.draw_time(&shown, visit) }
                     }
                     { self.draw_left_column(&shown) }
-                    if shown.has(Panel::Kubectl) {
+                    if shown.has(Panel::Kubectl) && !self.compare.is_open() {
                         <Terminal entries={page.entries.clone()} line={self.terminal.line.clone()} unfinished={self.terminal.unfinished.clone()} refusal={self.terminal.refusal.clone()}
                             list={self.terminal.completing.list().cloned()}
                             tab_completes={self.tab_completes.clone()} is_playing={self.time.is_playing()} act={act.clone()} />
@@ -106,6 +103,7 @@ impl App {
         let has_details = self.page.details.is_some();
         let classes = [
             ("app", true),
+            ("is-comparing", self.compare.is_open()),
             ("has-lesson", self.lesson.view().is_some()),
             ("hides-run", visit.hides_run),
             ("hides-cause", self.lesson.hides_cause()),
@@ -148,6 +146,20 @@ impl App {
     /// Phones have Apply beside Play, where it is always in sight.
     fn is_apply_below(&self, shown: &OpenPanels) -> bool {
         self.display.layout.is_phone && self.manifest.edit.is_none() && self.next_step(shown) == NextStep::Apply
+    }
+
+    /// Draws the stage, or a comparison in its place.
+    fn draw_stage(&self, shown: &OpenPanels, visit: Visit) -> Html {
+        let (page, act) = (&self.page, &self.act);
+        if let Some(view) = self.compare.view() {
+            return html! { <Compare {view} act={act.clone()} /> };
+        }
+        html! {
+            <Stage snapshot={page.snapshot.clone()} choices={self.display.stage.clone()} aimed={page.failures.aimed_pods.clone()}
+                is_fast={self.time.is_fast()} has_commands_ahead={page.clock.has_commands_ahead} preview={page.preview.clone()}
+                fixes={page.fixes.clone()} is_manifest_open={shown.has(Panel::Manifest)} progress={page.progress} next_step={self.next_step(shown)} {visit}
+                is_playing={self.time.is_playing()} act={act.clone()} />
+        }
     }
 
     /// Draws the panels that explain.

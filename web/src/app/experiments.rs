@@ -315,6 +315,7 @@ impl App {
 
     fn replace_experiment(&mut self, experiment: Experiment, draft: String, history: Vec<String>, edit: Option<OpenEdit>) {
         self.engine = Engine::new(experiment);
+        self.compare.close();
         self.time.pause();
         self.manifest.draft = draft;
         self.manifest.applied = self.engine.branch().applied().map(|applied| applied.text().to_string());

@@ -1,7 +1,7 @@
 //! Maps the keys that work anywhere on the page to actions. `browser/keys.rs` listens for them, and the other files in `app/` carry out
 //! the actions. Keys of a single element, such as the terminal, are handled in `components/`.
 
-use super::{Action, App, DisplayAction, LessonAction, Panel, ShareAction, TerminalAction, TimeAction};
+use super::{Action, App, CompareAction, DisplayAction, LessonAction, Panel, ShareAction, TerminalAction, TimeAction};
 
 /// Which keys the focused element needs for itself.
 #[derive(Clone, Copy, Debug, Default)]
@@ -39,6 +39,7 @@ pub(crate) fn action_of_key(key: &str, focused: FocusedElement) -> Option<Action
         "f" | "F" => TimeAction::Fork,
         "r" | "R" => TimeAction::Rerun,
         "/" => return Some(Action::Terminal(TerminalAction::FocusLine)),
+        "c" | "C" => return Some(Action::Compare(CompareAction::Branches)),
         "s" | "S" => return Some(Action::Share(ShareAction::Toggle)),
         "?" => return Some(Action::Display(DisplayAction::ToggleHelp)),
         "1" | "2" | "3" | "4" | "5" => {

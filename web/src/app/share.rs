@@ -10,12 +10,14 @@ use crate::engine::page::failures::injection_label;
 use crate::words::{language, t, tf};
 use embed::EmbedChoices;
 use qrcodegen::{QrCode, QrCodeEcc};
+use rollscope_figure::comparison::Compared;
 use rollscope_figure::film::Film;
 use rollscope_figure::scene::Scene;
 use rollscope_figure::style::Theme;
 use rollscope_playground::command::{Command, Input};
+use rollscope_playground::compare::Run;
 use rollscope_playground::headline::headline;
-use rollscope_playground::link::encode;
+use rollscope_playground::link::{encode, encode_comparison};
 use rollscope_playground::redact::{Found, Masks};
 use rollscope_playground::scenario::{FirstView, Scenario};
 use rollscope_playground::view::clock;
@@ -97,7 +99,8 @@ impl App {
             ShareAction::Toggle => {
                 self.time.pause();
                 let link = Some(Rc::new(self.shared_link(true)));
-                self.share = ShareState { link, embed: self.share.embed, masks: self.share.masks, ..ShareState::default() };
+                let embed = self.share.embed.for_runs(self.compared().map_or(0, |compared| compared.comparison.runs.len()));
+                self.share = ShareState { link, embed, masks: self.share.masks, ..ShareState::default() };
                 self.after_drawing.focus = Some(COPY_LINK_ID);
             }
             ShareAction::HoldMoment(holds_moment) => self.share.link = Some(Rc::new(self.shared_link(holds_moment))),
@@ -144,33 +147,59 @@ impl App {
     /// Draws what the stage shows, in the colours that the reader prefers. It has names, images and numbers, and no other values.
     fn picture(&self, moves: bool) -> String {
         let (branch, deployment) = (self.engine.branch(), &self.display.stage.deployment);
-        let picture = match moves {
-            true => Film::new(branch.clone(), deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
-            false => Scene::new(branch, deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
+        let picture = match (self.compared(), moves) {
+            (Some(compared), true) => compared.draw_film(PICTURE_WIDTH, Theme::Auto),
+            (Some(compared), false) => compared.draw(PICTURE_WIDTH, Theme::Auto),
+            (None, true) => Film::new(branch.clone(), deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
+            (None, false) => Scene::new(branch, deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
         };
         picture.to_string()
     }
 
+    fn compared(&self) -> Option<Compared<'_>> {
+        self.compare.shown().map(|(comparison, now)| Compared { comparison, now, language: language() })
+    }
+
     fn shared_link(&self, holds_moment: bool) -> SharedLink {
+        let (fragment, link) = match self.compared() {
+            Some(compared) => self.link_to_comparison(compared, holds_moment),
+            None => self.link_to_branch(holds_moment),
+        };
+        let address = format!("{}#{fragment}", address::page_address());
+        let length = address.len();
+        let code = (length <= LONGEST_QR_CODE).then(|| qr_code(&address)).flatten();
+        SharedLink { code, address, length, folder: address::folder(), picture: self.picture_name(), masks: self.share.masks, ..link }
+    }
+
+    /// Returns the fragment, and what the dialog says about it.
+    fn link_to_branch(&self, holds_moment: bool) -> (String, SharedLink) {
         let (mut scenario, found) = self.scenario_for_link();
         if !holds_moment {
             scenario.view = FirstView { moment: None, ..scenario.view };
         }
-        let address = format!("{}#{}", address::page_address(), encode(&scenario));
-        let length = address.len();
-        SharedLink {
-            code: (length <= LONGEST_QR_CODE).then(|| qr_code(&address)).flatten(),
-            address,
-            folder: address::folder(),
+        let link = SharedLink {
             title: Scene::new(self.engine.branch(), &self.display.stage.deployment, language()).title(),
-            picture: self.picture_name(),
-            length,
             moment: (clock(self.engine.branch().now()), holds_moment),
             contents: contents(&scenario),
             found,
-            masks: self.share.masks,
             note_on_branches: self.note_on_branches(),
-        }
+            ..SharedLink::default()
+        };
+        (encode(&scenario), link)
+    }
+
+    fn link_to_comparison(&self, Compared { comparison, now, .. }: Compared<'_>, holds_moment: bool) -> (String, SharedLink) {
+        let (runs, found) = comparison.to_runs(holds_moment.then_some(now)).redact(Masks { secrets: true, ..self.share.masks });
+        let describe = |run: &Run| (tf("Run {}", &[&run.letter]), language().list(&run.title(language(), true)));
+        let link = SharedLink {
+            title: comparison.heading(language()),
+            moment: (clock(now), holds_moment),
+            contents: comparison.runs.iter().map(describe).collect(),
+            found,
+            note_on_branches: Some(tf("A scenario file contains only branch {}, not the comparison.", &[&self.engine.branch().number()])),
+            ..SharedLink::default()
+        };
+        (encode_comparison(&runs), link)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The menu of branches beside the clock. It appears with the second branch.
 
 use super::icon::icon;
-use crate::app::{Action, TimeAction};
+use crate::app::{Action, CompareAction, TimeAction};
 use crate::browser::dom;
 use crate::engine::page::timeline::BranchView;
 use crate::words::{t, tf};
@@ -70,6 +70,7 @@ pub(crate) fn Branches(BranchesProps { branches, act }: &BranchesProps) -> Html 
             if is_open {
                 <div class="menu" role="menu" aria-label={t("Branches")} onkeydown={keys}>
                     { for branches.iter().enumerate().map(|(row, branch)| item(row, branch, &choose)) }
+                    { compare_item(branches.len(), &choose) }
                 </div>
             }
         </div>
@@ -80,18 +81,21 @@ fn item_id(row: usize, deletes: bool) -> String {
     format!("branch-{row}{}", if deletes { "-drop" } else { "" })
 }
 
-fn menu_keys(place: &UseStateHandle<Option<Place>>, rows: usize, choose: &Callback<Action>) -> Callback<KeyboardEvent> {
+/// The last row, after the branches, compares them.
+fn menu_keys(place: &UseStateHandle<Option<Place>>, branches: usize, choose: &Callback<Action>) -> Callback<KeyboardEvent> {
     let (place, choose) = (place.clone(), choose.clone());
     Callback::from(move |event: KeyboardEvent| {
         let Some((row, deletes)) = *place else { return };
+        let rows = branches + 1;
+        let go_to = |row: usize, deletes: bool| place.set(Some((row, deletes && row < branches)));
         match event.key().as_str() {
-            "ArrowDown" => place.set(Some(((row + 1) % rows, deletes))),
-            "ArrowUp" => place.set(Some(((row + rows - 1) % rows, deletes))),
-            "ArrowRight" => place.set(Some((row, true))),
+            "ArrowDown" => go_to((row + 1) % rows, deletes),
+            "ArrowUp" => go_to((row + rows - 1) % rows, deletes),
+            "ArrowRight" => go_to(row, true),
             "ArrowLeft" => place.set(Some((row, false))),
             "Home" => place.set(Some((0, false))),
-            "End" => place.set(Some((rows - 1, false))),
-            "Delete" => choose.emit(Action::Time(TimeAction::DeleteBranch(row))),
+            "End" => go_to(branches - 1, false),
+            "Delete" if row < branches => choose.emit(Action::Time(TimeAction::DeleteBranch(row))),
             "Escape" => {
                 place.set(None);
                 dom::focus(BUTTON_ID);
@@ -100,6 +104,17 @@ fn menu_keys(place: &UseStateHandle<Option<Place>>, rows: usize, choose: &Callba
         }
         event.prevent_default();
     })
+}
+
+fn compare_item(row: usize, choose: &Callback<Action>) -> Html {
+    let compare = choose.reform(|_: MouseEvent| Action::Compare(CompareAction::Branches));
+    html! {
+        <div class="item" role="none">
+            <button type="button" role="menuitem" tabindex="-1" class="to-compare" id={item_id(row, false)} onclick={compare}>
+                { t("Compare branches") }{ " " }<kbd aria-hidden="true">{ "C" }</kbd>
+            </button>
+        </div>
+    }
 }
 
 fn item(row: usize, branch: &BranchView, choose: &Callback<Action>) -> Html {

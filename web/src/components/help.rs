@@ -12,13 +12,14 @@ pub(crate) const HELP_ID: &str = "keys";
 /// The chosen language.
 pub(crate) const HELP_LANGUAGE_ID: &str = "help-language";
 
-const KEYS: [(&[&str], &str); 10] = [
+const KEYS: [(&[&str], &str); 11] = [
     (&[key("Space")], key("play or pause")),
     (&[".", ","], key("one controller action forward or back")),
     (&["→", "←"], key("next or previous event")),
     (&["PageDown", "PageUp"], key("the same, on a presenter's remote")),
     (&["Home", "End"], key("go to the start, or to the end of the forecast")),
     (&["F"], key("start a new branch here")),
+    (&["C"], key("compare branches or variations; there, 1 to 4 open a run")),
     (&["R"], key("replay from the start with the same seed")),
     (&["/"], key("go to kubectl")),
     (&["S"], key("share; Enter copies the link")),

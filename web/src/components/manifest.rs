@@ -1,7 +1,7 @@
 //! The manifest: the editor, or a text field until it is loaded, with problems and Apply.
 
 use super::old_versions;
-use crate::app::{Action, EditView, ManifestAction};
+use crate::app::{Action, CompareAction, EditView, ManifestAction};
 use crate::browser::dom::{input_value, is_apply_key};
 use crate::browser::editor::Note;
 use crate::check::OldVersion;
@@ -79,6 +79,9 @@ pub(crate) fn Manifest(props: &ManifestProps) -> Html {
             // It is drawn above the text, but follows it for the keyboard.
             if props.edit.is_none() && props.has_apply {
                 { apply_button(props) }
+            }
+            if props.edit.is_none() && props.problems.is_empty() && !props.text.trim().is_empty() {
+                <button type="button" class="btn quiet to-compare" onclick={props.act.reform(|_: MouseEvent| Action::Compare(CompareAction::Variations))}>{ t("Compare …") }</button>
             }
             { notes(props) }
             // The editor shows each problem at its line. This list is for screen readers, and for the text field.

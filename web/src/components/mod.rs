@@ -4,6 +4,7 @@ mod assumptions;
 mod branches;
 mod cell;
 mod cells;
+mod compare;
 mod completions;
 mod conditions;
 mod detail;
@@ -46,6 +47,7 @@ mod timeline;
 mod top_bar;
 mod why;
 
+pub(crate) use compare::{CHOICES_ID, CHOOSE_ID, Compare};
 pub(crate) use completions::{LIST_ID, option_id};
 pub(crate) use detail::{DETAIL_ID, DetailPanel};
 pub(crate) use experiments::{EXPERIMENTS_ID, Experiments};

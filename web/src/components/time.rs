@@ -113,8 +113,13 @@ pub(crate) fn play_button(is_playing: bool, is_primary: bool, act: &Callback<Act
 
 fn steps(props: &TimeProps) -> Html {
     let Clock { is_at_start, is_at_end, .. } = props.clock;
+    step_buttons([is_at_start, false, is_at_end].map(|is_disabled| is_disabled || props.is_empty), &props.act)
+}
+
+/// The arguments disable the buttons that go back, those that go on, and the one that goes to the end.
+pub(super) fn step_buttons([is_at_start, has_no_next, is_at_end]: [bool; 3], act: &Callback<Action>) -> Html {
     let button = |name: &'static str, glyph: &'static str, key: &'static str, is_disabled: bool, action: TimeAction| {
-        let (act, is_disabled) = (props.act.clone(), is_disabled || props.is_empty);
+        let act = act.clone();
         let press = Callback::from(move |_: MouseEvent| {
             if !is_disabled {
                 act.emit(Action::Time(action.clone()));
@@ -130,8 +135,8 @@ fn steps(props: &TimeProps) -> Html {
             { button(key("To the start"), "home", "Home", is_at_start, TimeAction::ToStart) }
             { button(key("Previous event"), "prev", "←", is_at_start, TimeAction::PreviousEvent) }
             { button(key("One action back"), "back", ",", is_at_start, TimeAction::StepBack) }
-            { button(key("One action forward"), "step", ".", false, TimeAction::StepForward) }
-            { button(key("Next event"), "next", "→", false, TimeAction::NextEvent) }
+            { button(key("One action forward"), "step", ".", has_no_next, TimeAction::StepForward) }
+            { button(key("Next event"), "next", "→", has_no_next, TimeAction::NextEvent) }
             { button(key("To the end of the forecast"), "end", "End", is_at_end, TimeAction::ToEnd) }
         </div>
     }

@@ -81,7 +81,7 @@ fn is_serving(cluster: &Cluster, key: &str) -> bool {
 
 impl Series {
     /// Measures from a time up to `end`, the cluster after the last sample.
-    fn measure(&self, end: &Cluster, key: &str, from: SimTime) -> Option<Measurement> {
+    pub(crate) fn measure(&self, end: &Cluster, key: &str, from: SimTime) -> Option<Measurement> {
         let until = end.now().max(from);
         let measured = Measurement::between(self.samples(), Scope::Deployment(key), from, until)?;
         let flows = service_of(end, key).map(|service| self.flows(&service));

@@ -79,7 +79,7 @@ pub(super) fn settings(config: &ClusterConfig) -> Vec<(&'static str, String)> {
     settings
 }
 
-pub(super) fn cluster_json(config: &ClusterConfig) -> String {
+pub(crate) fn cluster_json(config: &ClusterConfig) -> String {
     let settings: String = settings(config).iter().map(|(key, value)| format!("\"{key}\":{value},")).collect();
     let images: Vec<String> = config.images.iter().map(|(name, image)| format!("{}:{}", quoted(name), image_text(image))).collect();
     format!("{{{settings}\"images\":{{{}}}}}", images.join(","))

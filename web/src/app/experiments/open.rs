@@ -13,7 +13,7 @@ use crate::words::{language, t, tf};
 use rollscope_playground::branch::Branch;
 use rollscope_playground::experiment::{Experiment, Restoring};
 use rollscope_playground::gallery::Example;
-use rollscope_playground::link::Link;
+use rollscope_playground::link::{Link, decode_comparison};
 use rollscope_playground::reader::{self, Content, Text, recognise};
 use rollscope_playground::scenario::{FirstView, Scenario};
 use rollscope_playground::view::{SimTime, clock};
@@ -118,6 +118,7 @@ impl App {
     }
 
     pub(super) fn open_link(&mut self, ctx: &Context<App>, link: Link, fragment: String) {
+        self.compare.linked = decode_comparison(&fragment).and_then(Result::ok);
         match link {
             Link::Example(example) => self.start_example(example),
             Link::Scenario(scenario) => self.open_scenario(ctx, *scenario, true),
@@ -149,6 +150,7 @@ impl App {
             (state.is_from_link, state.is_touched, state.shows_watch_list) = (true, false, false);
             self.messages.notice = Some(Notice::FromLink(time));
         }
+        self.show_linked_comparison(opened.is_from_link);
     }
 }
 

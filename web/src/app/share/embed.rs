@@ -2,6 +2,7 @@
 
 use super::SharedLink;
 use crate::app::Theme;
+use rollscope_playground::compare::LETTERS;
 use rollscope_words::Language;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -37,8 +38,20 @@ pub(crate) enum Readers {
 
 impl Default for EmbedChoices {
     fn default() -> EmbedChoices {
-        EmbedChoices { form: EmbedForm::Html, readers: Readers::Play, theme: Theme::System, language: None, height: 480 }
+        EmbedChoices { form: EmbedForm::Html, readers: Readers::Play, theme: Theme::System, language: None, height: usual_height(0) }
     }
+}
+
+impl EmbedChoices {
+    /// Makes room for the runs of a comparison, or for a single experiment if there are none. A height that the user has chosen stays.
+    pub(super) fn for_runs(self, runs: usize) -> EmbedChoices {
+        let is_usual = (0..=LETTERS.len()).any(|runs| self.height == usual_height(runs));
+        EmbedChoices { height: if is_usual { usual_height(runs) } else { self.height }, ..self }
+    }
+}
+
+fn usual_height(runs: usize) -> u32 {
+    480 + 110 * runs as u32
 }
 
 impl SharedLink {
