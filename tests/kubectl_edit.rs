@@ -1,5 +1,6 @@
 //! `kubectl edit` with an editor: the text that is opened, the patch that is sent, and edits that are refused.
 
+use rollscope_api::release::Release;
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::Command;
@@ -333,4 +334,21 @@ fn rejected_edits_are_reopened_with_errors_and_line_numbers() {
             }
         }
     }
+}
+
+#[test]
+fn in_1_15_the_oldest_version_is_edited_and_can_roll_back() {
+    let mut experiment = experiment();
+    experiment.switch_release(Release::V1_15);
+    let mut editing = open(&mut experiment, "kubectl edit deployment/web");
+    assert!(editing.text.contains("apiVersion: extensions/v1beta1\n") && editing.text.contains("creationTimestamp: null\n"));
+    change(&mut editing, "image: web:1\n", "image: web:2\n");
+    assert!(experiment.save_edit(&mut editing), "{}", editing.text);
+    assert_eq!(printed(&experiment), "deployment \"web\" edited\n0");
+
+    let mut editing = open(&mut experiment, "kubectl edit deployment/web");
+    change(&mut editing, "\nspec:\n", "\nspec:\n  rollbackTo: {revision: 1}\n");
+    assert!(experiment.save_edit(&mut editing), "{}", editing.text);
+    let text = open(&mut experiment, "kubectl edit deployment/web").text;
+    assert!(text.contains("image: web:1\n") && !text.contains("rollbackTo"), "{text}");
 }

@@ -32,7 +32,7 @@ pub(crate) fn compare_texts(name: &str, scenario: &Scenario, recorded: &str, our
     let mut report = Report::default();
     for (id, line) in &recorded {
         let comparison = match ours.get(id) {
-            Some(our_line) if id.0 == "run" && line["out"] != our_line["out"] => {
+            Some(our_line) if id.0 == "run" && line != our_line => {
                 let command_number = ours.range(("run", i64::MIN, 0)..*id).count();
                 match compare_with_allowance(line, our_line, scenario, command_number) {
                     Some((allowance, comparison)) if comparison.difference.is_none() => {
@@ -65,9 +65,22 @@ fn compare_with_allowance(
         let allowance = "the paragraph \"Possible enum values\" is not compared: Rollscope lists the values without describing them";
         return Some((allowance, compare(&without_enum_descriptions(recorded)?, ours)));
     }
+    if recorded["err"].to_string().contains("managedFields") {
+        let allowance = "the patched object that a refusal quotes is not compared: Rollscope's objects have no managedFields";
+        return Some((allowance, compare(&without_quoted_object(recorded)?, &without_quoted_object(ours)?)));
+    }
     let keys = sort_keys(scenario, command_number)?;
     let comparison = compare(&with_ties_ordered(recorded, &keys)?, &with_ties_ordered(ours, &keys)?);
     Some(("rows with the same sort key are compared in any order", comparison))
+}
+
+/// Removes the object from `patch: Invalid value: "{…}": REASON`.
+fn without_quoted_object(run: &Value) -> Option<Value> {
+    let mut run = run.clone();
+    let message = run.pointer_mut("/err/0/1")?;
+    let (start, rest) = message.as_str()?.split_once("patch: Invalid value: \"{")?;
+    *message = Value::from([start, rest.rsplit_once("}\": ")?.1].concat());
+    Some(run)
 }
 
 /// Removes each paragraph "Possible enum values", and the blank line before it, from the output of `kubectl explain`.
