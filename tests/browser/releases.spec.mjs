@@ -33,6 +33,7 @@ for (const [name, size] of Object.entries(WINDOWS)) {
     const notice = page.locator(".release-change");
     assert.match(await notice.innerText(), /^Kubernetes 1\.33 instead of 1\.36\. The numbers of Pods first differ at 0:11\. The rollout is complete at/);
     assert.match(await page.locator(".why").innerText(), /minReadySeconds is over for 2 Pods .* looks again at 0:22/);
+    assert.equal(await page.locator('.legend [data-state="ready"]').textContent(), "3 ready (number = rest of minReadySeconds)");
     await screenshot(page, `releases-switched-${name}`);
     await notice.locator("summary").click();
     assert.match(await notice.innerText(), /In 1\.36, but not in 1\.33[^]*status\.terminatingReplicas/);
@@ -69,4 +70,15 @@ test("a new experiment has the newest release, and 1.15 says whose controllers i
   await chooser(page).selectOption("1.15");
   assert.match(await page.locator(".stage").innerText(), /The controllers are those of 1\.31/);
   assert.equal(await page.locator("#branches").count(), 0);
+});
+
+test("a link keeps its release, and the notice speaks Chinese", async (t) => {
+  const link = readFileSync(new URL("../links/s1-release.txt", import.meta.url), "utf8").split("\n")[0];
+  const page = await openPage(t, site, { path: link, width: 1280, height: 720 });
+  assert.equal(await chooser(page).inputValue(), "1.33");
+  await chooser(page).selectOption("1.31");
+  await page.locator(".top select").selectOption("zh-CN");
+  await page.locator(".release-change summary").click();
+  assert.match(await page.locator(".release-change").innerText(), /^已从 Kubernetes 1\.33 换到 1\.31。[^]*失联的节点/);
+  await screenshot(page, "releases-chinese");
 });

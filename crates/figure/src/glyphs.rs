@@ -6,6 +6,7 @@ use crate::element::Element;
 use crate::style::{COLOURS, Colour};
 use crate::text::Font;
 use rollscope_playground::view::{PodState, PodView};
+use rollscope_words::Language;
 
 /// The side of the square in which a Pod is drawn.
 pub(crate) const GRID: f64 = 24.0;
@@ -29,6 +30,14 @@ pub const LEGEND: [PodState; PodState::ALL.len()] = [
     PodState::PullFails,
     PodState::Unknown,
 ];
+
+/// Explains the number in a Pod that is ready.
+pub fn countdown_words(counts_late: bool, language: Language) -> &'static str {
+    match counts_late {
+        true => language.word("(number = rest of minReadySeconds)"),
+        false => language.word("(number = seconds until available)"),
+    }
+}
 
 /// How a Pod is drawn. Equal Pods share one drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

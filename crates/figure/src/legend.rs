@@ -1,7 +1,7 @@
 //! The legend: the states that Pods are in, with their drawings.
 
 use crate::element::{Element, number};
-use crate::glyphs::{GRID, Glyph, INSET};
+use crate::glyphs::{GRID, Glyph, INSET, countdown_words};
 use crate::picture::Block;
 use crate::plan::{MARGIN, Plan, Size};
 use crate::text::SMALL;
@@ -19,7 +19,7 @@ pub(crate) fn legend(plan: &Plan) -> Option<Block> {
     for &state in &plan.states {
         let mut words = state.word(plan.language).to_string();
         if state == PodState::Ready && plan.cells.size == Size::Large && !(plan.is_low && plan.is_narrow) {
-            words = format!("{words} {}", plan.language.word("(number = seconds until available)"));
+            words = format!("{words} {}", countdown_words(plan.counts_late, plan.language));
         }
         let words = SMALL.fit(&words, plan.width - 2.0 * MARGIN - SIDE - 5.0);
         let width = SIDE + 5.0 + SMALL.width(&words);

@@ -40,6 +40,7 @@ pub(crate) struct Plan {
     /// The states that Pods are in, in the order of the legend.
     pub(crate) states: Vec<PodState>,
     pub(crate) min_ready_seconds: u32,
+    pub(crate) counts_late: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -129,6 +130,7 @@ impl Plan {
             hidden_lanes,
             states: states(moments),
             min_ready_seconds: moments.last().map_or(0, |moment| moment.min_ready_seconds),
+            counts_late: moments.last().is_some_and(|moment| moment.counts_late),
         }
     }
 

@@ -22,6 +22,7 @@ use replica_set::replica_set_view;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
+use rollscope_api::release::Fact;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::replica_sets::find_new_replica_set;
@@ -54,6 +55,8 @@ pub struct DeploymentView {
     pub generation: i64,
     pub observed_generation: i64,
     pub min_ready_seconds: u32,
+    /// The controller may count a Pod as available long after its minReadySeconds are over.
+    pub counts_late: bool,
     pub paused: bool,
     /// Set once the Deployment itself is being deleted and waits for its dependents.
     pub terminating_itself: bool,
@@ -264,6 +267,7 @@ fn deployment_view(context: ViewContext<'_>, d: &Deployment, pods: &BTreeMap<Uid
         generation: d.metadata.generation,
         observed_generation: d.status.observed_generation,
         min_ready_seconds: d.spec.min_ready_seconds.max(0) as u32,
+        counts_late: !context.cluster.release().has(Fact::AvailableToTheSecond),
         paused: d.spec.paused,
         terminating_itself: d.metadata.deletion_timestamp.is_some(),
         deadline_left: deadline_left(d, context.cluster.now()),

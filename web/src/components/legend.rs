@@ -12,6 +12,7 @@ use yew::prelude::*;
 pub(crate) struct LegendProps {
     /// The number of Pods in each state, in the legend's order.
     pub counts: [u32; LEGEND.len()],
+    pub counts_late: bool,
     /// The state whose Pods are marked.
     pub marked: Option<PodState>,
     pub act: Callback<Action>,
@@ -23,14 +24,14 @@ pub(crate) fn count_states(deployment: &DeploymentView) -> [u32; LEGEND.len()] {
 }
 
 #[component]
-pub(crate) fn Legend(LegendProps { counts, marked, act }: &LegendProps) -> Html {
+pub(crate) fn Legend(LegendProps { counts, counts_late, marked, act }: &LegendProps) -> Html {
     let item = |(state, &count): (PodState, &u32)| {
         let choose = act.reform(move |_: MouseEvent| Action::Display(DisplayAction::MarkState(state)));
         html! {
             <button type="button" onclick={choose} data-state={glyphs::name(state)} aria-pressed={(*marked == Some(state)).to_string()}>
                 { sample(state) }<b>{ thousands(count) }</b>{ " " }{ state.word(language()) }
                 if state == PodState::Ready {
-                    <span class="explanation">{ " " }{ t("(number = seconds until available)") }</span>
+                    <span class="explanation">{ " " }{ glyphs::countdown_words(*counts_late, language()) }</span>
                 }
             </button>
         }

@@ -150,7 +150,7 @@ fn full(deployment: &DeploymentView, props: &StageProps, room: Room) -> Html {
                 <Staggered is_fast={props.is_fast} delay_frames=2>{ body(deployment, props, room).unwrap_or_else(|| table(true)) }</Staggered>
                 { probe() }
             </div>
-            <Legend counts={count_states(deployment)} marked={props.choices.marked} act={props.act.clone()} />
+            <Legend counts={count_states(deployment)} counts_late={deployment.counts_late} marked={props.choices.marked} act={props.act.clone()} />
             if props.choices.grouping != Grouping::Table {
                 <div class="sr"><Staggered is_fast={props.is_fast} delay_frames=4>{ table(false) }</Staggered></div>
             }
