@@ -75,9 +75,10 @@ fn compare_others(release: Release, file: &Path) -> Result<Report, String> {
         if trace_in("").exists() {
             continue;
         }
-        // The traces of 1.33 are those of 1.32 except for the version, so they are kept only once.
+        // The traces of 1.33 are those of 1.32 except for the versions, so they are kept only once.
         let report = if release == Release::V1_33 && trace_in("../1.32").exists() {
-            compare(release, &scenario, &read(&trace_in("../1.32"))?.text.replace(Release::V1_32.version(), release.version()))?
+            let recorded = read(&trace_in("../1.32"))?.text.replace(Release::V1_32.version(), release.version());
+            compare(release, &scenario, &recorded.replace("Kustomize Version: v5.5.0", "Kustomize Version: v5.6.0"))?
         } else {
             compare_with_trace_of_1_36(release, &hashes, &label(release, &scenario), [&read(&scenario)?.text, &read(&of_1_36)?.text])
                 .map_err(|error| format!("{}:{error}", scenario.display()))?
