@@ -81,7 +81,9 @@ fn a_release_needs_no_quotes_and_must_be_known() {
         parse(&text, None).map(|scenario| scenario.config.release).map_err(|error| error.to_string())
     };
     assert_eq!([read("1.33"), read("'1.33'"), read("proposal")], [Ok(Release::V1_33), Ok(Release::V1_33), Ok(Release::Proposal)]);
-    for unknown in ["1.38", "1.333", "latest", "[1.33]", "null"] {
+    assert_eq!([read("1.33.13"), read("v1.33.5-gke.100")], [Ok(Release::V1_33), Ok(Release::V1_33)]);
+    assert_has(&read("1.30").expect_err("the release is unknown"), "unknown release \"1.30\"");
+    for unknown in ["1.33.x", "1.38", "1.333", "latest", "[1.33]", "null"] {
         assert_has(&read(unknown).expect_err("the release is unknown"), "want one of proposal, 1.15, 1.31,");
     }
 }

@@ -76,9 +76,11 @@ impl Display for Release {
 impl FromStr for Release {
     type Err = Hint;
 
-    /// Parses a name such as `1.33`, or `v1.33`.
+    /// Parses a name such as `1.33`, or a version as `kubectl get nodes` prints it: `v1.33.5-gke.100`.
     fn from_str(text: &str) -> Result<Release, Hint> {
-        let name = text.strip_prefix('v').filter(|rest| rest.starts_with('1')).unwrap_or(text);
+        let version = text.strip_prefix('v').filter(|rest| rest.starts_with('1')).unwrap_or(text);
+        let patch = version.match_indices('.').nth(1).filter(|(dot, _)| version[dot + 1..].starts_with(|c: char| c.is_ascii_digit()));
+        let name = patch.map_or(version, |(dot, _)| &version[..dot]);
         Release::ALL.into_iter().find(|release| release.name() == name).ok_or_else(|| {
             Hint::new("unknown release {}, want one of {}", &[&format!("{text:?}"), &Release::ALL.map(Release::name).join(", ")])
         })

@@ -1,7 +1,8 @@
 //! `rollscope link`: prints a link that holds a scenario.
 
-use crate::input::{parse_time, print, read};
+use crate::input::{parse_release, parse_time, print, read};
 use crate::limits::fail_at;
+use rollscope_api::release::Release;
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::lesson::Course;
 use rollscope_playground::limits::Limits;
@@ -22,6 +23,9 @@ pub(crate) struct Arguments {
     /// The address of the page. Without it, only the part from `#` on is printed, which belongs after the address of any Rollscope page.
     #[arg(long, value_name = "URL", default_value = "")]
     base: String,
+    /// The release of Kubernetes, such as 1.33. Without it, the one that the scenario names, or else 1.36.
+    #[arg(long, value_parser = parse_release)]
+    release: Option<Release>,
     /// Keep the values of Secrets. Whoever has the link can read them.
     #[arg(long)]
     with_secrets: bool,
@@ -33,12 +37,12 @@ pub(crate) struct Arguments {
 pub(crate) fn link(arguments: &Arguments) -> Result<ExitCode, String> {
     let source = read(Path::new(&arguments.scenario))?;
     let page = arguments.base.split('#').next().unwrap_or_default();
-    // A moment and masked variables need the lesson's commands as a scenario.
-    let is_markdown = source.content == Content::Lesson && arguments.at.is_none() && !arguments.mask_env;
+    // A moment, a release and masked variables need the lesson's commands as a scenario.
+    let is_markdown = source.content == Content::Lesson && arguments.at.is_none() && arguments.release.is_none() && !arguments.mask_env;
     if is_markdown && Course::is_one(&source.text) {
         return link_markdown(page, source.text, arguments);
     }
-    let (mut scenario, _) = source.experiment()?;
+    let (mut scenario, _) = source.experiment_in(arguments.release)?;
     if let Some(at) = arguments.at {
         scenario.view.moment = Some(at.into());
         scenario.until = scenario.until.max(at);

@@ -5,7 +5,7 @@ use crate::limits::fail_at;
 use crate::verdict::verdicts;
 use anstyle::{AnsiColor, Style};
 use indicatif::{ProgressBar, ProgressStyle};
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::object::{Object, Resource};
 use rollscope_cluster::time::SimTime;
@@ -56,6 +56,13 @@ fn print_account(scenario: &Scenario, out: &mut impl Write) -> std::io::Result<(
     let mut bar: Option<ProgressBar> = None;
     let mut account = account(scenario);
     writeln!(out, "{}", scenario.about)?;
+    match scenario.config.release {
+        release if release == Release::default() => {}
+        release if release.has(Fact::ControllersAreStandIns) => {
+            writeln!(out, "Release: {release}. {}", Fact::ControllersAreStandIns.sentence())?
+        }
+        release => writeln!(out, "Release: {release}.")?,
+    }
     while let Some(lines) = account.next_second() {
         for (at, line) in lines {
             match &bar {

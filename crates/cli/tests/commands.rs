@@ -251,6 +251,8 @@ fn a_flag_chooses_the_release() {
     let folder = Folder::new("release");
     assert_has(&folder.run("run web.yaml --release 1.31", 0).out, "Scaled up replica set nginx-deployment-75fd5cdd7 to 3\n");
     assert_eq!(folder.run("hash web.yaml --release 1.31", 0).out, "75fd5cdd7\n");
+    let link = folder.run("link web.yaml --release 1.33", 0).out;
+    assert_has(&folder.run(&format!("run {link}"), 0).out, "\nRelease: 1.33.\n");
     let in_1_31 = SCENARIO.replace("cluster:\n", "cluster:\n  release: 1.31\n");
     assert_eq!(folder.pipe(&in_1_31, "run -", 0).out, folder.pipe(SCENARIO, "run - --release 1.31", 0).out);
     assert_eq!(folder.pipe(&in_1_31, "run - --release 1.36", 0).out, folder.pipe(SCENARIO, "run -", 0).out);

@@ -61,7 +61,12 @@ pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError
 
 /// Reads a release with or without quotes: YAML takes `1.33` for a number.
 fn read_release(value: &Value) -> Result<Release, ScenarioError> {
-    scalar_text(value).parse().or_else(|unknown: Hint| fail(value, unknown))
+    let mut name = scalar_text(value);
+    // The number has lost the last digit of `1.30`.
+    if matches!(value.data, Data::Float(_)) && name.len() == "1.3".len() {
+        name.push('0');
+    }
+    name.parse().or_else(|unknown: Hint| fail(value, unknown))
 }
 
 /// Returns the members of `cluster` with their values as JSON, except for the images.
