@@ -122,6 +122,14 @@ fn a_longer_min_ready_seconds_is_offered_only_as_far_as_the_old_pods_stay_availa
 }
 
 #[test]
+fn a_drain_waits_for_the_disruption_budget() {
+    let budget = (5, "run: kubectl create pdb web --selector=app=web --min-available=4");
+    let comparison = varied(web(&[budget, (20, "run: kubectl set image deployment/web web=web:2")]), &["maxUnavailable=0,failure=drain"]);
+    assert_eq!(comparison.runs[1].title(EN, false), ["drain node-1 at 0:20", "maxUnavailable: 0"]);
+    assert_eq!((comparison.runs[1].fewest_available(), &comparison.runs[1].refused), (4, &None));
+}
+
+#[test]
 fn every_offer_for_every_scenario_of_the_gallery_can_be_stored_and_is_accepted() {
     for example in Example::all() {
         let base = Base::of_scenario(example.scenario(), "").unwrap_or_else(|| panic!("{} has no base", example.id));

@@ -24,6 +24,8 @@ use std::time::Duration;
 
 /// The `minReadySeconds` that is offered. A rollout is added no sooner after the last one, so that the old Pods stay available with it.
 const WAIT_SECONDS: u64 = 30;
+/// With these, only a disruption budget holds up a drain.
+const DRAIN_FLAGS: &str = "--ignore-daemonsets --delete-emptydir-data --force";
 
 #[derive(Debug)]
 pub struct Base {
@@ -103,7 +105,7 @@ impl Base {
             scenario.config.release = release;
             scenario.steps = with_names_of(&scenario.config, &self.branch);
         }
-        let (mut patch, mut after_creation, mut after) = (Value::null(), Vec::new(), Vec::new());
+        let (mut patch, mut after_creation, mut before, mut after) = (Value::null(), Vec::new(), Vec::new(), Vec::new());
         let (image, mut behaviour) = self.new_image();
         for variation in variations {
             match variation {
@@ -112,19 +114,21 @@ impl Base {
                     self.set_in_manifests(&mut scenario.steps[first..], path, value)?;
                     match &scenario.steps[first].command {
                         Command::Apply(_) => {}
-                        _ if first == self.change && set_field(patch.entry("spec"), path, value).is_some() => {}
-                        _ => after_creation.push(self.patch_of(path, value)),
+                        _ if first != self.change => after_creation.push(self.patch_of(path, value)),
+                        _ if is_in_list(path) => before.push(self.patch_of(path, value)),
+                        // One patch has them all, because maxSurge and maxUnavailable are only valid together.
+                        _ => _ = set_field(patch.entry("spec"), path, value),
                     }
                 }
                 Variation::Ready(ready) => behaviour = with_ready(behaviour, ready.clone()),
                 Variation::Image(failure) => behaviour = failing(&behaviour, *failure),
-                Variation::NodeDown => after.extend(self.commands_of(Failure::NodeDown)),
-                Variation::Drain => after.extend(self.commands_of(Failure::Drained)),
+                Variation::NodeDown => after.extend(Failure::NodeDown(self.fullest_node()).commands(&self.branch, &"".into())),
+                Variation::Drain => after.push(Command::Kubectl(format!("kubectl drain {} {DRAIN_FLAGS}", self.fullest_node()))),
                 Variation::Release(_) => {}
                 Variation::Seed(seed) => scenario.config.seed = *seed,
             }
         }
-        let mut before: Vec<Command> = (!patch.is_null()).then(|| self.patch("merge", &patch)).into_iter().collect();
+        before.extend((!patch.is_null()).then(|| self.patch("merge", &patch)));
         before.extend((behaviour != self.new_image().1).then(|| injection(&image, &behaviour)));
         // Back to front, so that the indices stay right.
         for (index, beside, commands) in
@@ -205,13 +209,12 @@ impl Base {
         (image.to_string(), cluster.kubelets().image_behaviour(image))
     }
 
-    /// Returns the commands that make the node with the most Pods of the Deployment fail.
-    fn commands_of(&self, failure: fn(String) -> Failure) -> Vec<Command> {
+    /// Returns the node with the most Pods of the Deployment.
+    fn fullest_node(&self) -> String {
         let (cluster, mut counts) = (self.branch.cluster(), BTreeMap::<&str, usize>::new());
         let own = cluster.store().pods().filter(|pod| deployment_of_pod(cluster, pod).as_ref() == Some(&self.deployment));
         own.filter(|pod| !pod.node_name.is_empty()).for_each(|pod| *counts.entry(&pod.node_name).or_default() += 1);
-        let node = counts.into_iter().rev().max_by_key(|(_, pods)| *pods).map_or("node-1", |(node, _)| node);
-        failure(node.to_string()).commands(&self.branch, &"".into())
+        counts.into_iter().rev().max_by_key(|(_, pods)| *pods).map_or("node-1", |(node, _)| node).to_string()
     }
 
     /// Later manifests would take the field back, so all get it.
@@ -249,6 +252,10 @@ impl Base {
 /// Returns whether a field is set from the change on. Others are set from the start, so that the old Pods have them too.
 fn is_for_new_pods_only(path: &[String]) -> bool {
     !matches!(path[0].as_str(), "template" | "replicas" | "selector") || path.last().is_some_and(|key| key == "image")
+}
+
+fn is_in_list(path: &[String]) -> bool {
+    path.iter().any(|key| key.parse::<usize>().is_ok())
 }
 
 fn spec_of(played: &Played, key: &str) -> Value {
