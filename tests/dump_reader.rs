@@ -81,6 +81,8 @@ fn every_form_gives_the_same_objects() {
         ("a list of lists", as_yaml(&list("List", &[first.clone(), second.clone()]))),
         ("twice", as_yaml(&all) + &as_yaml(&all)),
         ("prompts", format!("me@host:~$ {COMMAND}\n{}[me@host ~]$ k get po \\\n  -o json\n{}PS C:\\> ", as_yaml(&first), as_json(&second))),
+        ("logs", format!("{}==== START logs for a ====\nerror: {{\n{{\n==== END logs for a ====\n{}", as_json(&first), as_json(&second))),
+        ("a prompt of two lines", format!("{}$ k get po \\\n  -o yaml\n{}", as_yaml(&pods[0]), as_yaml(&second))),
         ("a warning", format!("Warning: v1 is deprecated\n{}", as_yaml(&all))),
         ("Markdown", format!("Here it is:\n```yaml\n{}```\nAny idea?", as_yaml(&all))),
         ("indented", each_line(&|line| format!("    {line}"))),
@@ -138,6 +140,12 @@ fn a_kind_that_the_user_may_not_list_is_reported() {
     let text = format!("{}{error}\n", as_yaml(&list("List", &[pod("a")])));
     let dump = dump::read(&text);
     assert_eq!((names(&dump), dump.unread[0].line, dump.unread[0].reason.to_string()), (vec!["a"], line_of(&text, error), error.into()));
+}
+
+#[test]
+fn no_escape_sequence_is_kept() {
+    let dump = dump::read(r#"{"kind": "Event", "metadata": {"name": "a"}, "message": "\u001b]0;title\u0007\n"}"#);
+    assert_eq!(dump.objects[0].text("message"), "\u{fffd}]0;title\u{fffd}\n");
 }
 
 #[test]
@@ -220,6 +228,8 @@ fn other_output_is_answered_with_the_right_command() {
         ("$ kubectl get deploy\nNAME   READY   UP-TO-DATE\nweb    3/4     1\n", "tables"),
         ("Name:        web\nNamespace:   shop\nAnnotations: a: {\"apiVersion\":\"v1\"}\nSelector:    app=web\n", "describe"),
         ("apiVersion: v1\nitems: []\nkind: List\n", "-n NAMESPACE"),
+        ("apiVersion: v1\nitems:\n- kind: Deployment\n  spec:\n    progressDeadlineSeconds: 6", "could be read"),
+        ("Error from server (Forbidden): nodes is forbidden", "only an error"),
         (" \n", "no text"),
         ("my rollout is stuck", "not the YAML or JSON"),
     ] {

@@ -5,6 +5,7 @@ mod compare;
 mod compat;
 mod courses;
 mod dump_reader;
+mod dump_sharing;
 mod experiment;
 mod explain_moments;
 mod explain_next;

@@ -6,7 +6,7 @@ use rollscope_manifest::lint::{LintOptions, find_problems};
 use rollscope_manifest::slips::repair;
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::reader::{self, Content};
-use rollscope_playground::{lesson, link};
+use rollscope_playground::{dump, lesson, link};
 
 fuzz_target!(|bytes: &[u8]| {
     let Ok(reader::Text { text, .. }) = reader::decode(bytes) else { return };
@@ -19,6 +19,7 @@ fuzz_target!(|bytes: &[u8]| {
         Content::Scenario | Content::Unknown => drop(reader::scenario(&text)),
         Content::Lesson => drop(lesson::parse(&text)),
         Content::Link(fragment) => drop((link::decode(&fragment), link::decode_lesson(&fragment))),
+        Content::Dump | Content::Printout => drop(dump::read(&text)),
         Content::Address => {}
     }
 });

@@ -1,5 +1,6 @@
 //! `rollscope explain`: says why the rollouts in a dump of a real cluster are stuck. It reads files, and never contacts a cluster.
 
+mod link;
 mod text;
 
 use crate::input::{print, print_coloured, read_bytes, refuse_address};
@@ -35,6 +36,8 @@ pub(crate) struct Arguments {
     /// Output format.
     #[arg(short, long, value_enum, default_value = "text")]
     output: Output,
+    #[command(flatten)]
+    sharing: link::Sharing,
 }
 
 /// Succeeds whenever it can read the dump, whatever state the Deployments are in.
@@ -49,6 +52,9 @@ pub(crate) fn explain(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     let analysis = Analysis::new(Rc::new(Snapshot::new(dump.objects.into(), now)));
     let verdicts = analysis.verdicts(Language::En);
+    if arguments.sharing.link {
+        return link::print_link(&arguments.sharing, &analysis, &verdicts, arguments.then.as_ref()).map(|()| ExitCode::SUCCESS);
+    }
     let then = arguments.then.as_deref().map(|command| analysis.after(command, Language::En));
     match arguments.output {
         Output::Text => print_coloured(&text::report(&analysis, &verdicts, then.as_ref()))?,

@@ -89,7 +89,7 @@ impl Source {
     pub(crate) fn experiment_in(&self, release: Option<Release>) -> Result<(Scenario, Option<Experiment>), String> {
         let name = &self.name;
         let scenario = match (&self.content, self.damaged_line) {
-            (Content::Manifest, _) => {
+            (Content::Manifest | Content::Dump, _) => {
                 return roll_out(self, release.unwrap_or_default()).map(|(scenario, experiment)| (scenario, Some(experiment)));
             }
             (_, Some(line)) => Err(format!("{name}:{line}: {NOT_UTF_8}")),

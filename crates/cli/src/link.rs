@@ -43,7 +43,7 @@ pub(crate) fn link(arguments: &Arguments) -> Result<ExitCode, String> {
         return link_markdown(page, source.text, arguments);
     }
     let (mut scenario, _) = source.experiment_in(arguments.release)?;
-    if let Some(at) = arguments.at {
+    if let Some(at) = arguments.at.map(|at| scenario.time_of(at)) {
         scenario.view.moment = Some(at.into());
         scenario.until = scenario.until.max(at);
     }
@@ -68,7 +68,7 @@ fn link_markdown(page: &str, text: String, arguments: &Arguments) -> Result<Exit
 /// Says on standard error which values of Secrets were left out, if any.
 pub(crate) fn note_left_out(found: &Found, advice: &str) {
     if !found.secret_keys.is_empty() {
-        let keys = found.readable_keys().join(", ");
+        let keys = rollscope_explain::plain(&found.readable_keys().join(", "));
         let separator = if keys.is_empty() { "" } else { ": " };
         anstream::eprintln!("The values of Secrets are left out{separator}{keys}.{advice}");
     }

@@ -65,6 +65,7 @@ fn print_account(scenario: &Scenario, out: &mut impl Write) -> std::io::Result<(
     }
     while let Some(lines) = account.next_second() {
         for (at, line) in lines {
+            let at = SimTime::START + at.since(scenario.config.start());
             match &bar {
                 Some(bar) => bar.suspend(|| print_line(out, at, &line))?,
                 None => print_line(out, at, &line)?,

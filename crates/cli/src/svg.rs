@@ -64,13 +64,14 @@ pub(crate) fn svg(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     let (scenario, found) = redact(&source.experiment()?.0, Masks::default());
     note_left_out(&found, "");
-    if let Some(at) = arguments.at.filter(|at| *at > scenario.until + HORIZON) {
+    let at = arguments.at.map(|at| scenario.time_of(at));
+    if let Some(at) = at.filter(|at| *at > scenario.until + HORIZON) {
         return Err(format!("{} is more than an hour after the end of the scenario, {}", clock(at), clock(scenario.until)));
     }
     let name = &arguments.deployment.clone().unwrap_or_else(|| scenario.view.deployment.clone());
     fail_at(&arguments.scenario, scenario.limit_in_advance())?;
-    let end = scenario.until.max(arguments.at.unwrap_or_default());
-    let experiment = open(scenario, name, arguments.at);
+    let end = scenario.until.max(at.unwrap_or_default());
+    let experiment = open(scenario, name, at);
     fail_at(&arguments.scenario, experiment.branch().limit().filter(|met| met.at <= end))?;
     let scene = Scene::new(experiment.branch(), name, arguments.lang);
     if arguments.deployment.is_some() && !scene.deployment.as_ref().is_some_and(|deployment| is_called(deployment, name)) {

@@ -62,7 +62,7 @@ fn test_file(file: &Path, all: &[PathBuf], update: bool) -> Result<bool, String>
     let Source { text, damaged_line, content, .. } = read(file)?;
     let other = |what: &str, command: &str| Some(format!("1: this is a {what}, not a lesson: use `rollscope {command}`"));
     let refusal = match content {
-        Content::Manifest if !text.contains("```") => other("manifest", "lint"),
+        Content::Manifest | Content::Dump if !text.contains("```") => other("manifest", "lint"),
         Content::Scenario if !text.contains("```") => other("scenario", "run"),
         Content::Link(_) => other("link to a scenario", "run"),
         _ => damaged_line.map(|line| format!("{line}: {NOT_UTF_8}")),

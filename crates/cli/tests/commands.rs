@@ -480,3 +480,13 @@ fn lint_and_default_follow_the_release() {
     let keeps = |release: &str| folder.run(&format!("default --release {release} new.yaml"), 0).out.contains("hostnameOverride");
     assert_eq!(["1.34", "1.35"].map(keeps), [false, true]);
 }
+
+#[test]
+fn explain_prints_a_link_that_run_can_play() {
+    let folder = Folder::new("explain-link");
+    folder.write("dump.yaml", &rollscope_playground::dump::example());
+    let link = folder.run("explain dump.yaml --link --deployment checkout --mask-names --base https://example.com/", 0).out;
+    assert!(link.starts_with("https://example.com/#s1:"), "{link}");
+    assert_has(&folder.run(&format!("run {link}"), 0).out, "A dump with masked names.");
+    assert_has(&folder.run("explain dump.yaml --link --deployment nobody", 2).err, "the dump has no Deployment nobody");
+}

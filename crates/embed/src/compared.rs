@@ -85,6 +85,10 @@ impl Show for ComparisonPlayer {
         self.comparison.runs.first().map(|run| run.deployment.clone()).unwrap_or_default()
     }
 
+    fn start(&self) -> SimTime {
+        self.comparison.runs.first().map_or(SimTime::START, |run| run.played.scenario.config.start())
+    }
+
     fn now(&self) -> SimTime {
         self.now
     }

@@ -29,6 +29,7 @@ trait Show {
     fn caption(&self) -> String;
     fn description(&self) -> String;
     fn deployment(&self) -> String;
+    fn start(&self) -> SimTime;
     fn now(&self) -> SimTime;
     fn place(&self) -> f64;
     fn seek(&mut self, time: SimTime);
@@ -111,7 +112,7 @@ impl Figure {
     }
 
     pub fn seconds(&self) -> f64 {
-        self.0.now().millis() as f64 / 1_000.0
+        self.0.now().since(self.0.start()).as_millis() as f64 / 1_000.0
     }
 
     /// Returns the place on the time axis, in per cent.
@@ -120,7 +121,7 @@ impl Figure {
     }
 
     pub fn seek(&mut self, seconds: f64) {
-        self.0.seek(time(seconds));
+        self.0.seek(self.0.start() + time(seconds).since(SimTime::START));
     }
 
     pub fn seek_place(&mut self, place: f64) {

@@ -52,7 +52,7 @@ impl Player {
             about: scenario.about.clone(),
             deployment: scenario.view.deployment.clone(),
             until: scenario.until,
-            opens_at: at.map(TimedMoment::from).or(scenario.view.moment),
+            opens_at: at.map(|at| TimedMoment::from(scenario.time_of(at))).or(scenario.view.moment),
             experiment: Experiment::from_scenario(scenario),
             language,
             opened_at: SimTime::START,
@@ -114,6 +114,10 @@ impl Show for Player {
 
     fn deployment(&self) -> String {
         self.scene.deployment.as_ref().map(|deployment| deployment.key.clone()).unwrap_or_default()
+    }
+
+    fn start(&self) -> SimTime {
+        self.experiment.branch().config().start()
     }
 
     fn now(&self) -> SimTime {

@@ -5,23 +5,33 @@
 
 mod autoscaler;
 mod json_pieces;
+mod mask;
 mod object;
 mod pieces;
+mod print;
 mod printout;
+mod share;
 mod times;
 
 pub use object::UNKNOWN_FIELDS;
+pub use print::{example, print};
+pub(crate) use printout::printout;
 pub use printout::why_empty;
+pub(crate) use share::{narrowed, without_unused_secrets};
+pub use share::{scenario, share};
 pub use times::parse_time;
 
+use crate::scenario::Scenario;
 use pieces::Piece;
 use rollscope_api::hint::Hint;
 use rollscope_api::limits::MAX_VALUES;
 use rollscope_api::time::Time;
 use rollscope_api::value::{Data, Position, Value};
 use rollscope_api::yaml::{self, Document};
+use rollscope_cluster::snapshot::Snapshot;
 use rollscope_manifest::slips;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// The command that prints everything that an explanation uses.
 pub const COMMAND: &str = "kubectl get deploy,rs,pods,events,hpa,pdb,quota,nodes -o yaml";
@@ -67,11 +77,27 @@ impl Dump {
         self.objects.iter().filter(move |object| object.text("kind") == kind)
     }
 
+    /// Returns the cluster at the latest time of the dump.
+    pub fn into_snapshot(self) -> Snapshot {
+        Snapshot::new(self.objects.into(), self.latest.unwrap_or(rollscope_api::time::ZERO))
+    }
+
     fn drop_repeated(&mut self) {
         let mut seen = BTreeSet::new();
         let mut is_last: Vec<bool> = self.objects.iter().rev().map(|object| seen.insert(identity(object))).collect();
         self.objects.retain(|_| is_last.pop().unwrap_or(true));
     }
+}
+
+/// Returns a scenario with changed objects in its dump, if it has one.
+pub(crate) fn with_objects(scenario: &Scenario, change: &mut dyn FnMut(&mut Vec<Value>)) -> Scenario {
+    let mut changed = scenario.clone();
+    if let Some(snapshot) = &mut changed.config.snapshot {
+        let mut objects = snapshot.source.to_vec();
+        change(&mut objects);
+        *snapshot = Rc::new(Snapshot::new(objects.into(), snapshot.now));
+    }
+    changed
 }
 
 /// Returns the kind, namespace and name.
@@ -118,7 +144,8 @@ impl Reading {
             return false;
         }
         match parse(&self.text, &piece) {
-            Ok(value) => {
+            Ok(mut value) => {
+                replace_controls(&mut value);
                 self.values += count_values(&value);
                 self.add(value, &piece, &piece.list);
             }
@@ -199,6 +226,20 @@ fn parse(text: &str, piece: &Piece) -> Result<Value, (Position, Hint)> {
             let place = message.split_once(": ").filter(|(place, _)| place.starts_with("line ") || place.starts_with("offset "));
             Err((error.begins_at, place.map_or(message, |(_, rest)| rest).to_string().into()))
         }
+    }
+}
+
+/// Keeps escape sequences out of everything that is ever printed about the objects.
+fn replace_controls(value: &mut Value) {
+    let is_control = |c: char| c.is_control() && !matches!(c, '\n' | '\r' | '\t');
+    match &mut value.data {
+        Data::String(text) if text.contains(is_control) => *text = text.replace(is_control, "\u{fffd}"),
+        Data::List(items) => items.iter_mut().for_each(replace_controls),
+        Data::Map(members) => {
+            members.retain(|key, _| !key.contains(is_control));
+            members.values_mut().for_each(replace_controls);
+        }
+        _ => {}
     }
 }
 

@@ -9,15 +9,17 @@ use crate::command::{Command, Input};
 use crate::limits::LimitMet;
 use crate::records::Moment;
 use crate::release_change::with_names_of;
-use crate::scenario::{FirstView, Scenario, ScenarioError, parse};
+use crate::scenario::{FirstView, Scenario, ScenarioError, parse, parse_with_dump};
 use crate::timed_moment::{TimedMoment, WithinInstant};
 use crate::what_if::Trial;
 use rollscope_api::limits::MAX_DESCRIBED_NODES;
 use rollscope_api::release::Release;
 use rollscope_cluster::cluster::{ClusterConfig, NodeGroup};
+use rollscope_cluster::snapshot::Snapshot;
 use rollscope_cluster::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
+use std::rc::Rc;
 
 /// Higher branch numbers in stored data are ignored.
 const MAX_NUMBER: usize = 1_000_000;
@@ -252,7 +254,7 @@ impl Experiment {
 pub struct SavedBranch {
     /// 0 if the number was not stored.
     pub number: usize,
-    /// The scenario file.
+    /// The scenario file, without its dump.
     pub scenario: String,
     /// The time that was shown.
     pub now: SimTime,
@@ -287,11 +289,21 @@ impl Restoring {
     ///
     /// `branches_created` is the number of branches that were ever created, or 0 if it was not stored. Fails if there is no branch.
     pub fn new(saved: &[SavedBranch], current: usize, branches_created: usize) -> Result<Restoring, ScenarioError> {
+        Restoring::with_dump(None, saved, current, branches_created)
+    }
+
+    /// Does the same for branches that may start from a dump, which is stored once for all of them.
+    pub fn with_dump(
+        dump: Option<&Rc<Snapshot>>,
+        saved: &[SavedBranch],
+        current: usize,
+        branches_created: usize,
+    ) -> Result<Restoring, ScenarioError> {
         let (mut branches, mut goals) = (Vec::<Branch>::new(), Vec::new());
         let numbers = saved.iter().map(|saved| saved.number).chain([branches_created]);
         let mut branches_created = numbers.filter(|number| *number <= MAX_NUMBER).max().unwrap_or(0);
         for saved in saved {
-            let scenario = parse(&saved.scenario, None)?;
+            let scenario = parse_with_dump(&saved.scenario, None, dump)?;
             let shown = TimedMoment { at: saved.now.min(scenario.until), within: saved.within };
             goals.push(Goal { until: scenario.until, shown, counted: saved.moment });
             let mut branch = Branch::new(scenario.config, scenario.steps);
@@ -336,7 +348,11 @@ impl Restoring {
         let progress = |index: usize| match index.cmp(&self.next) {
             Ordering::Less => 1.0,
             Ordering::Greater => 0.0,
-            Ordering::Equal => self.experiment.branches[index].now().0 as f64 / self.goals[index].until.0.max(1) as f64,
+            Ordering::Equal => {
+                let branch = &self.experiment.branches[index];
+                let [played, all] = [branch.now(), self.goals[index].until].map(|time| time.since(branch.config().start()).as_secs_f64());
+                played / all.max(f64::EPSILON)
+            }
         };
         (0..self.goals.len()).map(progress).sum::<f64>() / self.goals.len().max(1) as f64
     }
@@ -349,7 +365,7 @@ impl Restoring {
 
 impl Branch {
     pub fn to_saved(&self, name: &str, about: &str) -> SavedBranch {
-        let (scenario, within) = (self.to_scenario(name, about), self.timed_moment().within);
+        let (scenario, within) = (self.played(name, about).to_json_without_dump(), self.timed_moment().within);
         SavedBranch { number: self.number(), scenario, now: self.now(), within, moment: None, forked_at: self.forked_at() }
     }
 

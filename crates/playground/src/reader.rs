@@ -1,5 +1,6 @@
-//! The one way in for files and pastes: decodes their bytes, and recognises a manifest, a scenario, a lesson or a link by its content.
+//! The one way in for files and pastes: decodes their bytes, and recognises a manifest, a dump, a scenario, a lesson or a link by its content.
 
+use crate::dump::printout;
 use crate::lesson::Course;
 use crate::scenario::{Scenario, ScenarioError, parse};
 use rollscope_api::hint::Hint;
@@ -9,6 +10,8 @@ use rollscope_words::key;
 
 /// The fragments of Rollscope's links begin with one of these.
 const FRAGMENTS: [&str; 6] = ["s1:", "l1:", "c1:", "scenario/", "lesson/", "course/"];
+/// Only a text with all of these is a dump. A dumped Deployment alone is more often meant as a manifest.
+const DUMP_FIELDS: [&str; 4] = ["ownerReferences", "pod-template-hash", "creationTimestamp", "status"];
 /// The fences that only a lesson has.
 const LESSON_BLOCKS: [&str; 4] = ["console", "predict", "goal", "yaml cluster"];
 
@@ -23,6 +26,10 @@ pub struct Text {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
     Manifest,
+    /// Objects of a real cluster, among them ReplicaSets or Pods that controllers have made. It can be applied as a manifest too.
+    Dump,
+    /// One of kubectl's tables, or the output of `describe`.
+    Printout,
     Scenario,
     /// Or a course, which is passed on in the same ways.
     Lesson,
@@ -95,7 +102,9 @@ pub fn recognise(name: &str, text: &str) -> Content {
         () if Course::is_one(text) => Content::Lesson,
         () if name.ends_with(".md") && (has_title || has_block || !has_object) || has_title && has_block => Content::Lesson,
         () if is_scenario || !has_object && is_flow_scenario => Content::Scenario,
+        () if DUMP_FIELDS.iter().all(|field| text.contains(field)) && !name.ends_with(".md") => Content::Dump,
         () if has_object || in_flow("kind").is_some() => Content::Manifest,
+        () if printout(text).is_some() => Content::Printout,
         () => link(text).unwrap_or(if text.contains("apiVersion") { Content::Manifest } else { Content::Unknown }),
     }
 }

@@ -14,9 +14,11 @@ mod passwords;
 mod placeholders;
 
 use crate::command::{Command, Input};
+use crate::dump::with_objects;
 use crate::lesson::Course;
 use crate::scenario::Scenario;
 use files::Files;
+pub(crate) use names::follow as follow_hashes;
 use placeholders::Placeholders;
 use rollscope_kubectl::Saved;
 use std::collections::BTreeSet;
@@ -64,7 +66,7 @@ pub(crate) fn redact_all(scenarios: &[Scenario], masks: Masks) -> (Vec<Scenario>
     let read = |redactor: &mut Redactor| scenarios.iter().map(|scenario| redactor.scenario(scenario)).collect::<Vec<_>>();
     let (mut redacted, redactor) = Redactor::read_all(masks, &read);
     if redactor.placeholders.may_change_templates {
-        scenarios.iter().zip(&mut redacted).for_each(|(original, redacted)| names::follow(original, redacted));
+        scenarios.iter().zip(&mut redacted).for_each(|(original, redacted)| follow_hashes(original, redacted));
     }
     (redacted, redactor.found)
 }
@@ -116,9 +118,10 @@ impl Redactor {
     }
 
     fn scenario(&mut self, scenario: &Scenario) -> Scenario {
+        let dumped = with_objects(scenario, &mut |objects| objects.iter_mut().for_each(|it| self.root(it, object::Target::Unknown, false)));
         let steps = scenario.steps.iter().map(|input| Input { at: input.at, command: self.step(&input.command) }).collect();
         let (name, about) = (self.text(&scenario.name), self.text(&scenario.about));
-        Scenario { name, about, steps, config: scenario.config.clone(), until: scenario.until, view: scenario.view.clone() }
+        Scenario { name, about, steps, ..dumped }
     }
 
     fn step(&mut self, command: &Command) -> Command {

@@ -79,7 +79,7 @@ fn script_changes(script: &Script) -> bool {
 }
 
 /// Returns why a line of a scenario or a lesson cannot run. Unlike a typed one, it must not leave out `kubectl`.
-pub(crate) fn check(line: &str) -> Result<(), Hint> {
+pub fn check(line: &str) -> Result<(), Hint> {
     let script = Script::parse(line).map_err(SyntaxError::into_hint)?;
     plan::plan(&script, line).map_err(|refusal| refusal.reason)?;
     match script.commands().next().and_then(|command| command.words.first()) {

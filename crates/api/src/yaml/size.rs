@@ -41,7 +41,9 @@ pub(super) struct Tally {
 impl Tally {
     /// Fails with the message and the position of the object that exceeds a limit.
     pub(super) fn add(&mut self, document: &Value) -> Result<(), (String, Position)> {
-        let Some(key) = COLLECTIONS.into_iter().find(|key| !document.list(key).is_empty()) else { return self.add_object(document) };
+        // A scenario holds its dump as one text, also if it has no steps.
+        let is_collection = |key: &&str| !document.list(key).is_empty() || *key == "steps" && document.get("dump").is_some();
+        let Some(key) = COLLECTIONS.into_iter().find(is_collection) else { return self.add_object(document) };
         let others = document.as_map().into_iter().flat_map(|members| members.iter()).filter(|(other, _)| *other != key);
         self.add_values(others.map(|(_, member)| size(member).0).sum(), document.at)?;
         // A step holds a whole manifest as one text.

@@ -131,6 +131,11 @@ impl Snapshot {
             .map(|(_, object)| object)
     }
 
+    /// Returns the Pods that belong to none of the Deployments.
+    pub fn other_pods(&self) -> impl Iterator<Item = &Rc<Pod>> {
+        self.other_pods.iter()
+    }
+
     pub(crate) fn pods(&self) -> impl Iterator<Item = &Rc<Pod>> {
         self.workloads.iter().flat_map(|workload| &workload.pods).chain(&self.other_pods)
     }

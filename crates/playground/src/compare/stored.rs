@@ -1,6 +1,7 @@
 //! A comparison as a link holds it: one line of JSON with what is shown, and then one line for each run, which is a scenario file.
 
 use super::{Comparison, LETTERS, Played};
+use crate::dump::{narrowed, without_unused_secrets};
 use crate::redact::{Found, Masks, redact_all};
 use crate::scenario::{
     FirstView, Scenario, ScenarioError, document, fail, format_duration, object, parse, parse_duration, quoted, text_of,
@@ -30,9 +31,15 @@ impl Runs {
         Comparison::new(&played, &self.deployment, self.change_at)
     }
 
-    /// Replaces the same value by the same placeholder in all runs, so that they differ where they did before.
+    /// Replaces the same value by the same placeholder in all runs, so that they differ where they did before. Of a dump, it keeps
+    /// what the Deployment needs.
     pub fn redact(self, masks: Masks) -> (Runs, Found) {
-        let (scenarios, found) = redact_all(&self.scenarios, masks);
+        let narrow = |scenario: &Scenario| {
+            let view = FirstView { deployment: self.deployment.clone(), ..scenario.view.clone() };
+            narrowed(&Scenario { view, ..scenario.clone() }, false)
+        };
+        let (scenarios, found) = redact_all(&self.scenarios.iter().map(narrow).collect::<Vec<_>>(), masks);
+        let scenarios = scenarios.iter().map(without_unused_secrets).collect();
         (Runs { scenarios, ..self }, found)
     }
 

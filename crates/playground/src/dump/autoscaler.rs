@@ -29,6 +29,10 @@ const MOVED: [(&str, &str, &str, Option<&str>); 9] = [
 ];
 
 pub(super) fn convert(autoscaler: &mut Value) {
+    let target = member_mut(autoscaler, &["spec", "scaleTargetRef", "apiVersion"]);
+    if let Some(version) = target.filter(|version| version.as_str() == Some("extensions/v1beta1")) {
+        *version = "apps/v1".into();
+    }
     for (name, parent, key) in CARRIED {
         let annotations = member_mut(autoscaler, &["metadata", "annotations"]);
         let text = annotations.and_then(|annotations| take(annotations, &format!("{ANNOTATION_PREFIX}{name}")));

@@ -6,11 +6,11 @@ use rollscope_api::defaults;
 use rollscope_api::hint::Hint;
 use rollscope_api::schema::{self, Struct};
 use rollscope_api::value::{Data, Map, Position, Value};
+use rollscope_cluster::snapshot::CHANGED_AT;
 
 /// The annotation that stands in for the fields of a Pod template that the schema does not have: a JSON map from their paths to their
 /// values. Without it, a rollout that changes only such a field would seem to have two ReplicaSets with the same template.
 pub const UNKNOWN_FIELDS: &str = "rollscope.dev/unknown-fields";
-const CHANGED_AT: &str = "rollscope.dev/changed-at";
 
 /// The kinds that matter to a rollout, with the API version that is simulated.
 const KINDS: [(&str, &str); 15] = [

@@ -9,6 +9,8 @@ use std::ops::Range;
 const FIRST_KEYS: [&str; 4] = ["apiVersion", "kind", "items", "metadata"];
 /// kubectl says so when it leaves out a kind, for example because the user may not list nodes.
 const ERRORS: [&str; 2] = ["Error from server", "error: "];
+/// `kubectl cluster-info dump` prints the logs of containers between these, and logs may look like anything.
+const LOGS: [&str; 2] = ["==== START logs", "==== END logs"];
 
 #[derive(Debug)]
 pub(super) struct Piece {
@@ -79,6 +81,9 @@ pub(super) fn cut(text: &str) -> (Vec<Piece>, Vec<Unread>) {
         let next = if json_pieces::begins(&text[start + depth..]) && (depth <= top || cutter.document.is_none()) {
             cutter.close();
             json_pieces::cut(text, start + depth, number, &mut cutter.pieces)
+        } else if line.starts_with(LOGS[0]) {
+            cutter.close();
+            text[start..].find(LOGS[1]).map_or(text.len(), |length| start + length)
         } else {
             cutter.add_line(line, Piece::new(start..end, number));
             end
@@ -136,7 +141,7 @@ impl<'a> Cutter<'a> {
             (Some(document), _) if depth > self.top || is_item => document.add_nested(place, is_item.then_some(depth)),
             (None, _) if depth > self.top => self.orphan = self.orphan.or(Some(place.line).filter(|_| text.contains(": "))),
             (None, _) if is_item && key_of(text[1..].trim_start()).is_some() => self.begin_at_item(place, depth),
-            _ if text.starts_with("---") || text.starts_with("```") => self.close(),
+            _ if text.starts_with("---") || text.starts_with("```") || text.ends_with(" \\") => self.close(),
             _ if ERRORS.iter().any(|error| text.starts_with(error)) => {
                 self.unread.push(Unread { line: place.line, object: None, reason: text.to_string().into() });
             }

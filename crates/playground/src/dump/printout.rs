@@ -10,6 +10,10 @@ pub fn why_empty(text: &str) -> Hint {
     let english = match printout(text) {
         Some(english) => english,
         None if text.trim().is_empty() => key("there is no text: give the output of `{}`"),
+        None if text.contains("progressDeadlineSeconds") => key("no Deployment could be read: give the whole output of `{}`"),
+        None if text.trim_start().starts_with("Error from server") => {
+            key("this is only an error: leave the kinds that it names out of `{}`")
+        }
         None if is_empty_list || text.contains("metadata") => key("there is no Deployment in it: run `{} -n NAMESPACE`"),
         None => key("this is not the YAML or JSON of a cluster's objects: run `{}`"),
     };

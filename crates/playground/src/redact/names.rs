@@ -12,7 +12,7 @@ const HASH_CHARACTERS: &str = "456789bcdf";
 const SHORTEST_HASH: usize = 6;
 
 /// Replaces the hashes in the commands and the view of `redacted`.
-pub(super) fn follow(original: &Scenario, redacted: &mut Scenario) {
+pub(crate) fn follow(original: &Scenario, redacted: &mut Scenario) {
     let object = match &mut redacted.view.object {
         Some(Subject::Pod(key) | Subject::ReplicaSet(key)) => Some(key),
         _ => None,
@@ -20,7 +20,7 @@ pub(super) fn follow(original: &Scenario, redacted: &mut Scenario) {
     if object.is_none() && !redacted.steps.iter().filter_map(|input| text_of(&input.command)).any(has_hash) {
         return;
     }
-    let mut branches = [(); 2].map(|()| Branch::new(original.config.clone(), Vec::new()));
+    let mut branches = [&original.config, &redacted.config].map(|config| Branch::new(config.clone(), Vec::new()));
     let mut hashes = BTreeMap::new();
     for (before, after) in original.steps.iter().zip(&mut redacted.steps) {
         branches.iter_mut().for_each(|branch| branch.seek(before.at));

@@ -16,17 +16,21 @@ use rollscope_cluster::kubelet::MainContainer;
 use rollscope_words::key;
 
 const DEFAULT_PODS_PER_NODE: i64 = 110;
+const GIVEN_BY_DUMP: [&str; 3] = ["nodes", "kubelet", "mainContainer"];
 const OWN_NODE_LABELS: [&str; 3] = ["kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch"];
 
 /// Parses the member `cluster` of a scenario, with its key.
 pub(crate) fn parse_cluster(text: &str) -> Result<ClusterConfig, ScenarioError> {
-    read_cluster(&object(&document(text)?, &["cluster"], &[])?["cluster"])
+    read_cluster(&object(&document(text)?, &["cluster"], &[])?["cluster"], ClusterConfig::default())
 }
 
-pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError> {
+/// Changes `config` as the member says.
+pub(super) fn read_cluster(value: &Value, mut config: ClusterConfig) -> Result<ClusterConfig, ScenarioError> {
     let members = object(value, &[], &["release", "nodes", "kubelet", "images", "initContainers", "mainContainer", "seed"])?;
-    let release = members.get("release").map(read_release).transpose()?.unwrap_or_default();
-    let mut config = ClusterConfig { release, ..ClusterConfig::default() };
+    if let Some((name, member)) = members.iter().find(|(name, _)| config.snapshot.is_some() && GIVEN_BY_DUMP.contains(&name.as_str())) {
+        return fail_key(member, Hint::new("{} cannot be set together with a dump", &[name]));
+    }
+    config.release = members.get("release").map_or(Ok(config.release), read_release)?;
     match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
         Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes, &OWN_NODE_LABELS)?),
         Some((_, &Data::Int(count @ 0..))) if count <= i64::from(MAX_NODES) => config.nodes = count as u32,
@@ -42,7 +46,8 @@ pub(super) fn read_cluster(value: &Value) -> Result<ClusterConfig, ScenarioError
         None => {}
     }
     config.main_container = match members.get("mainContainer").map(|main| (main, main.as_str())) {
-        None | Some((_, Some("first"))) => MainContainer::First,
+        None => config.main_container,
+        Some((_, Some("first"))) => MainContainer::First,
         Some((_, Some("named"))) => MainContainer::Named,
         Some((main, _)) => return fail(main, key("mainContainer must be first or named")),
     };
@@ -81,6 +86,7 @@ pub(super) fn settings(config: &ClusterConfig) -> Vec<(&'static str, String)> {
     settings.extend((config.main_container == MainContainer::Named).then(|| ("mainContainer", quoted("named"))));
     settings.extend(config.is_detailed().then(|| ("kubelet", quoted("detailed"))));
     settings.extend(config.init_containers.map(|time| ("initContainers", quoted(&format_duration(time)))));
+    settings.retain(|(name, _)| config.snapshot.is_none() || !GIVEN_BY_DUMP.contains(name));
     settings
 }
 

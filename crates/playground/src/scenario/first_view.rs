@@ -53,7 +53,7 @@ impl Grouping {
 
 const GROUPINGS: [(&str, Grouping); 3] = [("replicaset", Grouping::ReplicaSet), ("node", Grouping::Node), ("table", Grouping::Table)];
 
-pub(super) fn read_first_view(value: &Value, until: SimTime) -> Result<FirstView, ScenarioError> {
+pub(super) fn read_first_view(value: &Value, start: SimTime, until: SimTime) -> Result<FirstView, ScenarioError> {
     let members = object(value, &[], &["at", "actions", "steps", "group", "deployment", "object"])?;
     let count = |name: &str| match members.get(name) {
         None => Ok(None),
@@ -68,7 +68,7 @@ pub(super) fn read_first_view(value: &Value, until: SimTime) -> Result<FirstView
         None => None,
         Some(at) => {
             let within = actions.or(steps).map(|_| WithinInstant { actions: actions.unwrap_or(0), steps: steps.unwrap_or(0) });
-            let moment = TimedMoment { at: SimTime::START + duration(at)?, within };
+            let moment = TimedMoment { at: start + duration(at)?, within };
             if moment.at > until {
                 return fail(at, key("the view must not be after until"));
             }
@@ -97,10 +97,10 @@ fn read_subject(value: &Value) -> Result<Subject, ScenarioError> {
 
 impl FirstView {
     /// Returns the view as JSON. Leaves out what is the default.
-    pub(super) fn to_json(&self) -> String {
+    pub(super) fn to_json(&self, start: SimTime) -> String {
         let mut members = Vec::new();
         if let Some(moment) = self.moment {
-            members.push(format!("\"at\":\"{}\"", format_duration(moment.at.since(SimTime::START))));
+            members.push(format!("\"at\":\"{}\"", format_duration(moment.at.since(start))));
             if let Some(WithinInstant { actions, steps }) = moment.within {
                 members.push(format!("\"actions\":{actions}"));
                 members.extend((steps > 0).then(|| format!("\"steps\":{steps}")));

@@ -2,6 +2,7 @@
 
 mod cluster;
 mod companions;
+mod dump;
 mod duration;
 mod first_view;
 mod image;
@@ -14,11 +15,12 @@ mod trace;
 mod write;
 
 pub(crate) use cluster::{cluster_json, node_groups_text, parse_cluster};
+pub use dump::{pack_dump, unpack_dump};
 pub use duration::{format_duration, parse_duration};
 pub use first_view::{FirstView, Grouping, Subject};
 pub(crate) use image::image_text;
 pub use injection::parse_injection;
 pub use parse::{Scenario, ScenarioError, parse};
-pub(crate) use parse::{document, fail, object, text_of};
+pub(crate) use parse::{document, fail, object, parse_with_dump, text_of};
 pub use run::{Account, AccountLine, account, trace, trace_and_cluster, trace_and_simulation};
 pub(crate) use write::quoted;

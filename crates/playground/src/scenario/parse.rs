@@ -1,6 +1,7 @@
 //! Parses scenario files. Rejects everything unknown, and says at which line and column.
 
 use super::cluster::read_cluster;
+use super::dump::read_dump;
 use super::duration::parse_duration;
 use super::first_view::{FirstView, read_first_view};
 use super::image::fit_to_kubelet;
@@ -13,10 +14,12 @@ use rollscope_api::yaml;
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::injection::Injection;
+use rollscope_cluster::snapshot::Snapshot;
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::{EditCommand, Saved, arguments, split_words};
 use rollscope_words::key;
 use std::fmt;
+use std::rc::Rc;
 use std::time::Duration;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -60,27 +63,37 @@ pub(super) fn fail_key<T>(value: &Value, message: impl Into<Hint>) -> Result<T, 
 
 /// Parses a scenario. `file` is the name of its file without `.yaml`, if it has one: the scenario must have the same name.
 pub fn parse(text: &str, file: Option<&str>) -> Result<Scenario, ScenarioError> {
+    parse_with_dump(text, file, None)
+}
+
+/// Parses a scenario whose dump may be stored apart from it, as that of all branches of an experiment is.
+pub(crate) fn parse_with_dump(text: &str, file: Option<&str>, stored: Option<&Rc<Snapshot>>) -> Result<Scenario, ScenarioError> {
     let root = document(text)?;
     let required = ["scenario", "name", "about", "steps", "until"];
-    let members = object(&root, &required, &["cluster", "view"])?;
-    if members["scenario"].as_str() != Some("v1") {
-        return fail(&members["scenario"], key("scenario must be v1"));
-    }
+    let members = object(&root, &required, &["cluster", "dump", "view"])?;
+    let dump = match (members["scenario"].as_str(), members.get("dump")) {
+        (Some("v1"), None) => None,
+        (Some("v1"), Some(dump)) => return fail_key(dump, key("a dump needs scenario: v2")),
+        (Some("v2"), dump) => dump.map(read_dump).transpose()?.or(stored.cloned()),
+        _ => return fail(&members["scenario"], key("scenario must be v1 or v2")),
+    };
     let name = text_of(&members["name"])?;
     if file.is_some_and(|file| file != name) {
         return fail(&members["name"], Hint::new("name must be the file's name without .yaml, {}", &[&quoted(file.unwrap_or_default())]));
     }
-    let mut config = match members.get("cluster") {
-        Some(cluster) => read_cluster(cluster)?,
-        None => ClusterConfig::default(),
-    };
+    let mut config = dump.map_or_else(ClusterConfig::default, ClusterConfig::of_snapshot);
+    if let Some(cluster) = members.get("cluster") {
+        config = read_cluster(cluster, config)?;
+    }
+    let start = config.start();
     let until = duration(&members["until"])?;
-    let mut steps = read_steps(&members["steps"], until)?;
+    let mut steps = read_steps(&members["steps"], start, until)?;
     let mut nodes = config.nodes;
     for (step, item) in steps.iter_mut().zip(members["steps"].items()) {
         step.command.prepare(&mut config);
         let (Command::Inject(injection), Some(written)) = (&mut step.command, item.get("inject")) else { continue };
         match &mut injection.injection {
+            Injection::Node { name, .. } if config.snapshot.iter().flat_map(|it| it.nodes()).any(|node| node.metadata.name == *name) => {}
             Injection::Node { name, .. } if (1..=nodes).any(|number| *name == format!("node-{number}")) => {}
             Injection::Node { name, .. } => return fail(written, Hint::new("there is no {}", &[name])),
             Injection::Nodes(groups) if config.has_capacity() => nodes = nodes.max(groups.iter().map(|group| group.count).sum()),
@@ -89,8 +102,8 @@ pub fn parse(text: &str, file: Option<&str>) -> Result<Scenario, ScenarioError> 
             _ => {}
         }
     }
-    let until = SimTime::START + until;
-    let view = members.get("view").map_or_else(|| Ok(FirstView::default()), |view| read_first_view(view, until))?;
+    let until = start + until;
+    let view = members.get("view").map_or_else(|| Ok(FirstView::default()), |view| read_first_view(view, start, until))?;
     Ok(Scenario { name, about: text_of(&members["about"])?, config, steps, until, view })
 }
 
@@ -158,18 +171,18 @@ pub(super) fn duration(value: &Value) -> Result<Duration, ScenarioError> {
     }
 }
 
-fn read_steps(value: &Value, until: Duration) -> Result<Vec<Input>, ScenarioError> {
+fn read_steps(value: &Value, start: SimTime, until: Duration) -> Result<Vec<Input>, ScenarioError> {
     let Data::List(items) = &value.data else { return fail(value, key("want a list")) };
     let mut steps: Vec<Input> = Vec::new();
     for item in items {
         let members = object(item, &["at"], &["apply", "run", "saved", "inject", "interrupt"])?;
         let at = duration(&members["at"])?;
         let command = read_command(item, members)?;
-        let at = SimTime::START + at;
+        let at = start + at;
         if steps.last().is_some_and(|before| at < before.at) {
             return fail(item, key("steps must be in order of time"));
         }
-        if at > SimTime::START + until {
+        if at > start + until {
             return fail(&members["at"], key("a step must not be after until"));
         }
         steps.push(Input { at, command });

@@ -64,7 +64,7 @@ pub fn trace_and_simulation(scenario: &Scenario) -> (String, Simulation) {
     let mut simulation = Simulation::new(&scenario.config);
     let mut recorder = Recorder::default();
     recorder.record_changes(&mut simulation);
-    let mut next = Some(SimTime::START + HALF_A_SECOND);
+    let mut next = Some(scenario.config.start() + HALF_A_SECOND);
     while let Some(sampled_at) = next {
         advance(scenario, &mut simulation, sampled_at, &mut |simulation| recorder.record_changes(simulation));
         recorder.record_sample(&mut simulation, &scenario.config);
@@ -96,6 +96,11 @@ fn next_sample(scenario: &Scenario, simulation: &Simulation) -> Option<SimTime> 
 }
 
 impl Scenario {
+    /// Converts a time that counts from the start of the scenario. A dump starts at its own date.
+    pub fn time_of(&self, at: SimTime) -> SimTime {
+        self.config.start() + at.since(SimTime::START)
+    }
+
     /// Runs the scenario within other limits, and returns the one that it meets.
     pub fn limit_with(&self, limits: Limits) -> Option<LimitMet> {
         let mut simulation = Simulation::new(&ClusterConfig { limits, ..self.config.clone() });
@@ -252,7 +257,7 @@ pub fn account(scenario: &Scenario) -> Account<'_> {
         simulation: Simulation::new(&scenario.config),
         counts: BTreeMap::new(),
         printed: Printed::default(),
-        next_sample: Some(SimTime::START + HALF_A_SECOND),
+        next_sample: Some(scenario.config.start() + HALF_A_SECOND),
         flows: BTreeMap::new(),
     }
 }
@@ -264,7 +269,8 @@ impl Account<'_> {
 
     /// Returns the progress from 0 to 1.
     pub fn progress(&self) -> f64 {
-        self.simulation.cluster.now().0 as f64 / self.scenario.until.0.max(1) as f64
+        let [played, all] = [self.simulation.cluster.now(), self.scenario.until].map(|time| time.since(self.scenario.config.start()));
+        played.as_secs_f64() / all.as_secs_f64().max(f64::EPSILON)
     }
 
     /// Returns the limit at which the account has ended.

@@ -1,6 +1,7 @@
 //! Writes scenario files: compact JSON for storage, or readable YAML for users.
 
 use super::cluster::{cluster_json, settings};
+use super::dump::{dump_json, objects_text};
 use super::{FirstView, Scenario, format_duration, image_text, parse};
 use crate::command::{Command, Input};
 use rollscope_api::json::write_json_string;
@@ -10,15 +11,30 @@ use rollscope_kubectl::Saved;
 impl Scenario {
     /// Writes one line of JSON. As JSON is YAML, `parse` can parse it.
     pub fn to_json(&self) -> String {
-        let mut out = format!("{{\"scenario\":\"v1\",\"name\":{},\"about\":{}", quoted(&self.name), quoted(&self.about));
+        let mut out = self.to_json_without_dump();
+        if let Some(snapshot) = &self.config.snapshot {
+            out.pop();
+            out.push_str(&format!(",\"dump\":{}}}", dump_json(snapshot)));
+        }
+        out
+    }
+
+    /// Releases that know no dumps refuse version 2, and still open every other scenario.
+    fn version(&self) -> &'static str {
+        if self.config.snapshot.is_some() { "v2" } else { "v1" }
+    }
+
+    pub(crate) fn to_json_without_dump(&self) -> String {
+        let (version, start) = (self.version(), self.config.start());
+        let mut out = format!("{{\"scenario\":\"{version}\",\"name\":{},\"about\":{}", quoted(&self.name), quoted(&self.about));
         out.push_str(&format!(",\"cluster\":{},\"steps\":[", cluster_json(&self.config)));
         for (i, input) in self.steps.iter().enumerate() {
             out.push_str(if i > 0 { "," } else { "" });
-            write_input(input, &mut out);
+            write_input(input, start, &mut out);
         }
-        out.push_str(&format!("],\"until\":\"{}\"", format_duration(self.until.since(SimTime::START))));
+        out.push_str(&format!("],\"until\":\"{}\"", format_duration(self.until.since(start))));
         if self.view != FirstView::default() {
-            out.push_str(&format!(",\"view\":{}", self.view.to_json()));
+            out.push_str(&format!(",\"view\":{}", self.view.to_json(start)));
         }
         out + "}"
     }
@@ -26,7 +42,8 @@ impl Scenario {
     /// Writes YAML that is easy to read, with manifests as block scalars. Falls back to JSON if this would not be parsed as the same scenario.
     pub fn to_yaml(&self) -> String {
         let Scenario { name, about, config, steps, until, view } = self;
-        let mut out = format!("scenario: v1\nname: {}\nabout: {}\ncluster:\n", quoted(name), quoted(about));
+        let (version, start) = (self.version(), config.start());
+        let mut out = format!("scenario: {version}\nname: {}\nabout: {}\ncluster:\n", quoted(name), quoted(about));
         // Words need no quotes in YAML.
         let plain = |value: &String| if value.starts_with('"') && !value.contains('.') { value.replace('"', "") } else { value.clone() };
         settings(config).iter().for_each(|(key, value)| out.push_str(&format!("  {key}: {}\n", plain(value))));
@@ -36,11 +53,14 @@ impl Scenario {
         }
         out.push_str(if steps.is_empty() { "steps: []\n" } else { "steps:\n" });
         for input in steps {
-            out.push_str(&format!("  - at: {}\n    {}\n", format_duration(input.at.since(SimTime::START)), command_yaml(&input.command)));
+            out.push_str(&format!("  - at: {}\n    {}\n", format_duration(input.at.since(start)), command_yaml(&input.command)));
         }
-        out.push_str(&format!("until: {}\n", format_duration(until.since(SimTime::START))));
+        out.push_str(&format!("until: {}\n", format_duration(until.since(start))));
         if *view != FirstView::default() {
-            out.push_str(&format!("view: {}\n", view.to_json()));
+            out.push_str(&format!("view: {}\n", view.to_json(start)));
+        }
+        if let Some(snapshot) = &config.snapshot {
+            out.push_str(&format!("dump:\n  now: \"{}\"\n  objects: {}\n", snapshot.now, block(&objects_text(snapshot))));
         }
         // Only steps say whether nodes can fail, and whether there are addresses and metrics.
         let is_same = parse(&out, None).is_ok_and(|parsed| Scenario { config: config.clone(), ..parsed } == *self);
@@ -92,8 +112,8 @@ fn block(text: &str) -> String {
     format!("{header}{lines}{}", "\n".repeat((text.len() - body.len()).saturating_sub(1)))
 }
 
-fn write_input(input: &Input, out: &mut String) {
-    out.push_str(&format!("{{\"at\":\"{}\",", format_duration(input.at.since(SimTime::START))));
+fn write_input(input: &Input, start: SimTime, out: &mut String) {
+    out.push_str(&format!("{{\"at\":\"{}\",", format_duration(input.at.since(start))));
     match &input.command {
         Command::Apply(manifest) => {
             out.push_str("\"apply\":");
