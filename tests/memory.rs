@@ -5,7 +5,7 @@
 #![allow(clippy::print_stdout, reason = "prints the measurements on request")]
 
 use rollscope_api::yaml;
-use rollscope_bench::{Readiness, roll_out};
+use rollscope_bench::{Readiness, dump, roll_out};
 use rollscope_manifest::completion::{complete, hover};
 use rollscope_manifest::lint::{LintOptions, default_objects, hash_template, is_live, lint, strip_live};
 use std::fmt::Write;
@@ -160,4 +160,11 @@ fn a_rollout_takes_few_allocations_per_pod() {
         let allocations = all.count_total / u64::from(PODS);
         assert!(allocations <= budget, "{readiness:?}: {allocations} allocations per Pod, and the budget is {budget}");
     }
+}
+
+#[test]
+fn explaining_a_dump_takes_at_most_twenty_times_its_size() {
+    let text = dump::text(20);
+    let peak = allocation_counter::measure(|| assert_eq!(dump::explain(&text), 2)).bytes_max as usize + text.len();
+    assert!(peak <= 20 * text.len(), "{peak} bytes for a dump of {}", text.len());
 }

@@ -1,5 +1,8 @@
 //! The rollout that is measured: creates a Deployment, waits until all Pods are available, and updates its image.
 
+#[cfg(not(target_family = "wasm"))]
+pub mod dump;
+
 use rollscope_api::limits::Limits;
 use rollscope_api::quantity::Quantity;
 use rollscope_cluster::cluster::{Cluster, ClusterConfig, KubeletModel, NodeGroup};

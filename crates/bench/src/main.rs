@@ -1,10 +1,10 @@
 //! Measures rollouts natively: `rollscope-bench 10 100 1000`. Prints a JSON object for each, one for going to moments of a history,
-//! and one for each kind of growth.
+//! one for each kind of growth, and one for explaining a dump.
 
 #![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "a command-line tool")]
 
 use cpu_time::ProcessTime;
-use rollscope_bench::{History, Readiness, roll_out, roll_out_in_company, roll_out_in_detail, roll_out_under_quota, set_images};
+use rollscope_bench::{History, Readiness, dump, roll_out, roll_out_in_company, roll_out_in_detail, roll_out_under_quota, set_images};
 use serde_json::{Value, json};
 
 /// Small rollouts are repeated until they have created this many Pods, and the fastest one counts.
@@ -18,6 +18,7 @@ fn main() {
     println!("{}", measure_history());
     println!("{}", measure_growth("steps that set an image", 500, set_images));
     println!("{}", measure_growth("Pods under a quota", 2_500, roll_out_under_quota));
+    println!("{}", measure_dump(200));
     for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()).filter(|&pods| pods > 0) {
         for readiness in Readiness::ALL {
             println!("{}", measure_rollout(pods, readiness.name(), || roll_out(pods, readiness)));
@@ -58,6 +59,20 @@ fn measure_growth(name: &str, size: u32, work: fn(u32) -> u64) -> Value {
     let sizes = [size, 4 * size];
     let fastest = |size: u32| (0..3).map(|_| milliseconds(|| _ = work(size))).fold(f64::INFINITY, f64::min);
     json!({ "growth": name, "sizes": sizes, "milliseconds": sizes.map(fastest) })
+}
+
+fn measure_dump(deployments: u32) -> Value {
+    let (text, mut stuck) = (dump::text(deployments), 0);
+    let memory = allocation_counter::measure(|| stuck = dump::explain(&text));
+    let fastest = |work: fn(&str) -> usize| (0..5).map(|_| milliseconds(|| _ = work(&text))).fold(f64::INFINITY, f64::min);
+    json!({
+        "deployments": deployments,
+        "stuck": stuck,
+        "dumpBytes": text.len(),
+        "parseMs": fastest(dump::parse),
+        "explainMs": fastest(dump::explain),
+        "peakBytes": memory.bytes_max + text.len() as u64,
+    })
 }
 
 fn measure_history() -> Value {

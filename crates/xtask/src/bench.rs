@@ -47,6 +47,7 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
     print_rollouts(&native, &chromium);
     print_history(&native, &chromium);
     print_growth(&native);
+    print_dump(&native);
     let oracle = options.oracle.clone().map(|path| path.map_or_else(|| oracle::cluster(project, oracle::DEFAULT), Ok)).transpose()?;
     let oracle = oracle.map(|path| rivals::oracle(&path, &native)).transpose()?;
     let peer = options.peer.then(|| rivals::peer(project, &native)).transpose()?;
@@ -129,6 +130,20 @@ fn print_growth(native: &[Value]) {
             large / small
         );
     }
+}
+
+fn print_dump(native: &[Value]) {
+    let Some(row) = native.iter().find(|row| row["dumpBytes"].is_number()) else { return };
+    let [size, parsing, explaining, peak] =
+        ["dumpBytes", "parseMs", "explainMs", "peakBytes"].map(|key| row[key].as_f64().unwrap_or(f64::NAN));
+    println!(
+        "Explaining a dump of {} Deployments with ten Pods each, {} of them stuck, in {:.1} MB:",
+        row["deployments"],
+        row["stuck"],
+        size / 1e6
+    );
+    println!("  {explaining:.0} ms, {:.1} times as long as parsing it; the aim is at most 3", explaining / parsing);
+    println!("  {:.0} MB of memory, {:.1} times its size; the aim is at most 20", peak / 1e6, peak / size);
 }
 
 fn print_page(rows: &[Value]) {
