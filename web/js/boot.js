@@ -123,9 +123,12 @@ function savedExperiment() {
 
 /** Downloads the branch that was shown as a scenario file. */
 function download(text) {
-  const { branches, current } = JSON.parse(text);
+  const { branches, current, dump } = JSON.parse(text);
+  // All branches share the dump, so it is stored beside their scenarios.
+  const { scenario } = branches[current];
+  const whole = dump ? `${scenario.slice(0, -1)},"dump":${dump}}` : scenario;
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([branches[current].scenario]));
+  link.href = URL.createObjectURL(new Blob([whole]));
   link.download = "rollscope-saved.yaml";
   link.click();
 }

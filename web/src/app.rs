@@ -6,6 +6,7 @@ mod compare;
 mod course;
 mod display;
 mod draw;
+mod dump;
 mod experiments;
 mod failures;
 mod keyboard;
@@ -39,6 +40,7 @@ pub(crate) use course::{CourseAction, CourseMode, CourseState, OpenCourse, SHORT
 pub(crate) use display::panels::{OpenPanels, Panel};
 pub(crate) use display::settings::{Settings, Theme};
 pub(crate) use display::{DisplayAction, StageChoices};
+pub(crate) use dump::{Answer, DumpAction, DumpView};
 pub(crate) use experiments::storage::Summary;
 pub(crate) use experiments::{ExperimentView, ExperimentsAction, shown_name, storage::ExperimentStorage};
 pub(crate) use failures::FailuresAction;
@@ -76,6 +78,7 @@ pub(crate) enum Action {
     Lesson(LessonAction),
     Course(CourseAction),
     Compare(CompareAction),
+    Dump(DumpAction),
 }
 
 pub(crate) enum Message {
@@ -95,6 +98,8 @@ pub(crate) enum Message {
     Checked(Findings),
     /// An experiment is being restored, one slice per frame.
     Restore,
+    /// A dump is being read or explained, one slice per frame.
+    WorkOnDump,
     /// The browser has copied the experiment to the clipboard, or has refused to.
     Copied(bool),
     /// The same for the link.
@@ -133,6 +138,7 @@ pub(crate) struct App {
     lesson: lesson::LessonState,
     course: CourseState,
     compare: compare::CompareState,
+    dump: dump::DumpState,
     messages: messages::Messages,
     store: store::Store,
     after_drawing: AfterDrawing,
@@ -177,6 +183,7 @@ impl Component for App {
             lesson: lesson::LessonState::new(),
             course: CourseState::default(),
             compare: compare::CompareState::default(),
+            dump: dump::DumpState::default(),
             messages: messages::Messages::default(),
             store,
             after_drawing: AfterDrawing::default(),
@@ -204,7 +211,8 @@ impl Component for App {
             Message::Idle => redraw = self.compute_ahead(),
             Message::EditorLoaded => self.manifest.editor.is_loaded = true,
             Message::Checked(findings) => self.manifest.set_findings(findings),
-            Message::Restore => self.restore_slice(),
+            Message::Restore => self.restore_slice(ctx),
+            Message::WorkOnDump => self.work_on_dump(),
             Message::Copied(is_copied) => self.report_copied(is_copied),
             Message::LinkCopied(is_copied) => self.report_link_copied(ctx, is_copied),
             Message::CopiedSeen => self.share.copied = None,
@@ -268,6 +276,7 @@ impl App {
         let is_typed = matches!(action, Action::Terminal(_));
         let is_view =
             matches!(action, Action::Display(_) | Action::Experiments(_) | Action::Records(_) | Action::Share(_) | Action::Lesson(_));
+        let is_view = is_view || matches!(action, Action::Dump(_));
         let is_command = matches!(action, Action::Manifest(_) | Action::Terminal(_) | Action::Failures(_));
         let only_looks = is_view || self.experiments.is_from_link && matches!(action, Action::Time(_));
         self.experiments.is_touched |= !only_looks;
@@ -284,6 +293,7 @@ impl App {
             // Branches of another experiment are no news.
             Action::Experiments(action) => return self.act_on_experiments(ctx, action),
             Action::Lesson(action) => return self.act_on_lesson(ctx, action),
+            Action::Dump(action) => self.act_on_dump(ctx, action),
             Action::Course(action) => self.act_on_course(ctx, action),
             Action::Compare(action) => self.act_on_compare(ctx, action),
         }

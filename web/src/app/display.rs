@@ -6,7 +6,7 @@ pub(super) mod settings;
 use super::{Action, App, Message, OpenPanels};
 use crate::browser::dom::{self, Layout};
 use crate::browser::translations;
-use crate::components::{DETAIL_ID, EXPERIMENTS_ID, HELP_ID, HELP_LANGUAGE_ID, INPUT_ID, LANGUAGE_ID, LESSONS_ID, SHARE_ID};
+use crate::components::{DETAIL_ID, DUMP_ID, EXPERIMENTS_ID, HELP_ID, HELP_LANGUAGE_ID, INPUT_ID, LANGUAGE_ID, LESSONS_ID, SHARE_ID};
 use crate::engine::page::{Page, shown_deployment};
 use crate::words::set_language;
 use panels::Panel;
@@ -190,7 +190,9 @@ impl App {
         if self.close_share() {
             return;
         }
-        if self.display.is_help_open || self.experiments.is_open || self.lesson.is_list_open {
+        if self.dump.is_open() {
+            self.dump.close();
+        } else if self.display.is_help_open || self.experiments.is_open || self.lesson.is_list_open {
             (self.display.is_help_open, self.experiments.is_open, self.lesson.is_list_open) = (false, false, false);
         } else if self.compare.is_open() {
             self.escape_comparison();
@@ -230,6 +232,7 @@ impl App {
         dom::show_dialog(HELP_ID, self.display.is_help_open);
         dom::show_dialog(EXPERIMENTS_ID, self.experiments.is_open);
         dom::show_dialog(LESSONS_ID, self.lesson.is_list_open);
+        dom::show_dialog(DUMP_ID, self.dump.is_open());
         dom::show_dialog(SHARE_ID, self.share.link.is_some());
     }
 }

@@ -4,8 +4,8 @@ use super::{Action, App, ExperimentsAction, NextStep, OpenPanels, Panel, Phase};
 use crate::browser::dom;
 use crate::browser::room::STAGE_ID;
 use crate::components::{
-    Compare, DetailPanel, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar, PanelNames,
-    Records, Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
+    Compare, DetailPanel, DumpDialog, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar,
+    PanelNames, Records, Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
 };
 use crate::engine::page::Selection;
 use crate::engine::page::forecast::Outlook;
@@ -60,7 +60,8 @@ impl App {
                 <div class={self.layout_classes(&shown, visit)} key={tag}>
                     <TopBar name={self.experiments.shown_name()} status={line.filter(|_| lesson.is_none_or(|lesson| lesson.has_goal()))} settings={settings.clone()}
                         lesson={lesson.map(|lesson| lesson.title.clone())} panels={(!layout.is_phone && has_names).then(|| shown.clone())} {hides_cause} act={act.clone()} />
-                    <NoticeBar {notice} refusal={self.store.refusal()} is_lesson={lesson.is_some()} watched={self.experiments.watched().filter(|_| !self.compare.is_open())} act={act.clone()} />
+                    <NoticeBar {notice} refusal={self.store.refusal()} is_lesson={lesson.is_some()} watched={self.experiments.watched().filter(|_| !self.compare.is_open())}
+                        dumped_at={self.engine.branch().config().snapshot.as_ref().map(|snapshot| snapshot.now)} act={act.clone()} />
                     if let Some(lesson) = lesson {
                         <LessonPanel view={lesson.clone()} run={self.lesson.run.view.clone()} is_presenting={settings.is_projector} act={act.clone()} />
                     }
@@ -86,6 +87,7 @@ impl App {
                 <Experiments key={format!("experiments-{tag}")} experiment={self.experiment_view()} is_open={self.experiments.is_open} act={act.clone()} />
                 <Lessons key={format!("lessons-{tag}")} progress={self.lesson.progress.clone()} drafts={self.lesson.drafts.clone()} course={self.course.clone()}
                     is_open={self.lesson.is_list_open} act={act.clone()} />
+                <DumpDialog key={format!("dump-{tag}")} view={self.dump.view.clone()} copied={self.dump.copied.clone()} refusal={self.store.refusal()} act={act.clone()} />
                 <Share key={format!("share-{tag}")} link={self.share.link.clone()} is_code_large={self.share.is_code_large}
                     embed={self.share.shows_embed.then_some(self.share.embed)} copied={self.share.copied} act={act.clone()} />
             </>

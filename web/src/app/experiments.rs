@@ -24,7 +24,7 @@ use rollscope_playground::gallery::Example;
 use rollscope_playground::redact::{Found, Masks};
 use rollscope_playground::scenario::ScenarioError;
 use rollscope_playground::view::SimTime;
-use saved::{SavedExperiment, VERSION};
+use saved::{SavedExperiment, VERSION, VERSION_WITH_DUMP};
 use std::rc::Rc;
 use storage::{ExperimentStorage, Summary};
 use yew::prelude::*;
@@ -72,6 +72,8 @@ pub(crate) struct ExperimentView {
     pub is_saved: bool,
     pub found: Rc<Found>,
     pub masks: Masks,
+    /// `None` without a dump.
+    pub masks_names: Option<bool>,
     /// Says that a file holds only one branch.
     pub note_on_branches: Option<String>,
     pub news: Option<String>,
@@ -226,6 +228,7 @@ impl App {
             is_saved: state.storage.is_saved(&self.store),
             found: state.found.clone(),
             masks: self.share.masks,
+            masks_names: self.masks_names(),
             note_on_branches: self.note_on_branches(),
             news: state.news.clone(),
             deleted: state.deleted.as_ref().map(|(_, summary)| shown_name(&summary.name, &summary.example)),
@@ -283,13 +286,21 @@ impl App {
     fn begin(&mut self, experiment: Experiment, name: String, about: String, example: Option<&'static Example>) {
         self.messages.status = None;
         self.leave_experiment();
-        let draft = last_manifest(experiment.branch());
+        let has_dump = experiment.branch().config().snapshot.is_some();
+        let draft = last_manifest(experiment.branch()).or(has_dump.then(String::new));
         let state = &mut self.experiments;
         (state.name, state.about, state.example) = (name, about, example);
         (state.shows_watch_list, state.is_open) = (example.is_some(), false);
-        (state.is_first_visit, state.is_from_link, state.is_touched) = (false, false, !experiment.branch().inputs().is_empty());
+        (state.is_first_visit, state.is_from_link, state.is_touched) = (false, false, has_dump || !experiment.branch().inputs().is_empty());
         self.messages.notice = None;
         self.replace_experiment(experiment, draft.unwrap_or_else(|| FIRST_MANIFEST.to_string()), Vec::new(), None);
+    }
+
+    pub(super) fn begin_with_dump(&mut self, experiment: Experiment, name: String) {
+        if self.cancel_restoring() {
+            self.experiments.storage.begin_new();
+        }
+        self.begin(experiment, name, String::new(), None);
     }
 
     /// Begins the experiment of a lesson. The present one is saved.
@@ -363,6 +374,7 @@ impl App {
         let branches = experiment.branches().iter().filter(|_| with_branches);
         SavedExperiment {
             version: VERSION,
+            dump: None,
             name: state.name.clone(),
             about: state.about.clone(),
             example: state.example_id().to_string(),
@@ -400,7 +412,10 @@ impl App {
             return;
         }
         self.experiments.last_saved = now;
-        let (saved, summary) = (self.to_saved(true), self.summary());
+        let (mut saved, summary) = (self.to_saved(true), self.summary());
+        if let Some(snapshot) = &self.engine.branch().config().snapshot {
+            (saved.version, saved.dump) = (VERSION_WITH_DUMP, Some(self.dump.packed(snapshot).to_string()));
+        }
         self.experiments.storage.save(&mut self.store, &saved, summary);
         self.store.retry();
     }

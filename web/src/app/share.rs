@@ -12,8 +12,9 @@ use embed::EmbedChoices;
 use qrcodegen::{QrCode, QrCodeEcc};
 use rollscope_figure::comparison::Compared;
 use rollscope_figure::film::Film;
-use rollscope_figure::scene::Scene;
+use rollscope_figure::scene::{Scene, open};
 use rollscope_figure::style::Theme;
+use rollscope_playground::branch::Branch;
 use rollscope_playground::command::{Command, Input};
 use rollscope_playground::compare::Run;
 use rollscope_playground::headline::headline;
@@ -21,6 +22,7 @@ use rollscope_playground::link::{encode, encode_comparison};
 use rollscope_playground::redact::{Found, Masks};
 use rollscope_playground::scenario::{FirstView, Scenario};
 use rollscope_playground::view::clock;
+use std::borrow::Cow;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -41,6 +43,8 @@ pub(crate) enum ShareAction {
     ChooseEmbed(EmbedChoices),
     /// Chooses the values that are left out. The choice about Secrets holds only for files.
     Mask(Masks),
+    /// Masks the names, images and addresses of a dump, or ends that.
+    MaskNames(bool),
     /// Copies the link, or what to paste into another page.
     Copy,
     SavePicture {
@@ -69,6 +73,8 @@ pub(crate) struct SharedLink {
     pub code: Option<QrDrawing>,
     pub found: Found,
     pub masks: Masks,
+    /// `None` without a dump.
+    pub masks_names: Option<bool>,
     /// Says that the link holds only one branch.
     pub note_on_branches: Option<String>,
 }
@@ -88,6 +94,7 @@ pub(super) struct ShareState {
     pub(super) shows_embed: bool,
     pub(super) embed: EmbedChoices,
     pub(super) masks: Masks,
+    pub(super) masks_names: bool,
     /// For a moment after copying the text: `false` if the browser refused.
     pub(super) copied: Option<bool>,
 }
@@ -100,16 +107,15 @@ impl App {
                 self.time.pause();
                 let link = Some(Rc::new(self.shared_link(true)));
                 let embed = self.share.embed.for_runs(self.compared().map_or(0, |compared| compared.comparison.runs.len()));
-                self.share = ShareState { link, embed, masks: self.share.masks, ..ShareState::default() };
+                self.share =
+                    ShareState { link, embed, masks: self.share.masks, masks_names: self.share.masks_names, ..ShareState::default() };
                 self.after_drawing.focus = Some(COPY_LINK_ID);
             }
             ShareAction::HoldMoment(holds_moment) => self.share.link = Some(Rc::new(self.shared_link(holds_moment))),
             ShareAction::ShowEmbed(shows_embed) => (self.share.shows_embed, self.share.copied) = (shows_embed, None),
             ShareAction::ChooseEmbed(choices) => (self.share.embed, self.share.copied) = (choices, None),
-            ShareAction::Mask(masks) => {
-                (self.share.masks, self.share.copied) = (masks, None);
-                self.share.link = self.share.link.as_ref().map(|link| Rc::new(self.shared_link(link.moment.1)));
-            }
+            ShareAction::Mask(masks) => self.mask(masks, self.share.masks_names),
+            ShareAction::MaskNames(masks_names) => self.mask(self.share.masks, masks_names),
             ShareAction::Copy => {
                 if let Some(link) = &self.share.link {
                     let text = if self.share.shows_embed { link.embed_code(&self.share.embed) } else { link.address.clone() };
@@ -122,6 +128,26 @@ impl App {
             }
             ShareAction::ShowLargeCode(is_large) => self.share.is_code_large = is_large,
         }
+    }
+
+    fn mask(&mut self, masks: Masks, masks_names: bool) {
+        (self.share.masks, self.share.masks_names, self.share.copied) = (masks, masks_names, None);
+        self.share.link = self.share.link.as_ref().map(|link| Rc::new(self.shared_link(link.moment.1)));
+    }
+
+    /// Returns `None` if there is no dump to mask.
+    pub(super) fn masks_names(&self) -> Option<bool> {
+        self.engine.branch().config().snapshot.as_ref().map(|_| self.share.masks_names)
+    }
+
+    /// Returns the branch and the Deployment that others see in a picture.
+    fn pictured(&self) -> (Cow<'_, Branch>, String) {
+        if self.masks_names() != Some(true) {
+            return (Cow::Borrowed(self.engine.branch()), self.display.stage.deployment.clone());
+        }
+        let (scenario, _) = self.scenario_for_link();
+        let deployment = scenario.view.deployment.clone();
+        (Cow::Owned(open(scenario, &deployment, None).branch().clone()), deployment)
     }
 
     /// Closes what is open last. Returns whether there was anything.
@@ -141,17 +167,17 @@ impl App {
     }
 
     fn picture_name(&self) -> String {
-        format!("{}.svg", self.file_name())
+        format!("{}.svg", if self.masks_names() == Some(true) { "masked".to_string() } else { self.file_name() })
     }
 
     /// Draws what the stage shows, in the colours that the reader prefers. It has names, images and numbers, and no other values.
     fn picture(&self, moves: bool) -> String {
-        let (branch, deployment) = (self.engine.branch(), &self.display.stage.deployment);
+        let (branch, deployment) = self.pictured();
         let picture = match (self.compared(), moves) {
             (Some(compared), true) => compared.draw_film(PICTURE_WIDTH, Theme::Auto),
             (Some(compared), false) => compared.draw(PICTURE_WIDTH, Theme::Auto),
-            (None, true) => Film::new(branch.clone(), deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
-            (None, false) => Scene::new(branch, deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
+            (None, true) => Film::new(branch.into_owned(), &deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
+            (None, false) => Scene::new(&branch, &deployment, language()).draw(PICTURE_WIDTH, Theme::Auto),
         };
         picture.to_string()
     }
@@ -177,10 +203,12 @@ impl App {
         if !holds_moment {
             scenario.view = FirstView { moment: None, ..scenario.view };
         }
+        let (branch, deployment) = self.pictured();
         let link = SharedLink {
-            title: Scene::new(self.engine.branch(), &self.display.stage.deployment, language()).title(),
+            title: Scene::new(&branch, &deployment, language()).title(),
             moment: (clock(self.engine.branch().now()), holds_moment),
             contents: contents(&scenario),
+            masks_names: self.masks_names(),
             found,
             note_on_branches: self.note_on_branches(),
             ..SharedLink::default()
@@ -226,7 +254,11 @@ fn contents(scenario: &Scenario) -> Vec<(String, String)> {
         Command::Inject(injection) => timed(input, injection_label(&injection.text)),
         _ => None,
     });
-    [manifests, commands, failures].into_iter().flatten().collect()
+    let dump = scenario.config.snapshot.as_ref().map(|snapshot| {
+        let names: Vec<&str> = snapshot.workloads.iter().map(|workload| &*workload.deployment.metadata.name).collect();
+        (tf("{} objects of the dump", &[&snapshot.source.len()]), language().list(&names))
+    });
+    [dump, manifests, commands, failures].into_iter().flatten().collect()
 }
 
 pub(crate) fn qr_code(text: &str) -> Option<QrDrawing> {

@@ -225,7 +225,7 @@ fn describe(unreadable: &Unreadable) -> String {
 /// Returns whether a text is no command, but a manifest, a scenario, a lesson or a link.
 fn is_document(text: &str) -> bool {
     match recognise("", text) {
-        Content::Unknown => false,
+        Content::Unknown | Content::Printout => false,
         // Several words on one line are rather a command without `kubectl`.
         _ => !begins_with_command(text) && (text.contains('\n') || !text.contains(' ') || text.starts_with('{')),
     }

@@ -307,7 +307,7 @@ impl App {
         let deleted = before.iter().find(|number| !after.contains(number));
         let is_new = !before.contains(&after[0]);
         let begun = is_new.then(|| {
-            let at = clock(self.engine.branch().forked_at().unwrap_or(SimTime::START));
+            let at = clock(self.engine.branch().forked_at().unwrap_or(self.engine.branch().config().start()));
             let branches = self.engine.experiment().branches();
             let left = before.first().and_then(|left| branches.iter().find(|branch| branch.number() == *left));
             let lost = left.and_then(Branch::next_input).filter(|_| self.engine.branch().next_input().is_none());
@@ -329,7 +329,7 @@ impl App {
 }
 
 fn to_start(branch: &mut Branch) -> Moved {
-    let was_at_start = branch.now() == SimTime::START && branch.moment().inputs == 0;
+    let was_at_start = branch.now() == branch.config().start() && branch.moment().inputs == 0;
     branch.rewind();
     if was_at_start { Moved::AtStart } else { Moved::There }
 }

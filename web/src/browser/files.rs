@@ -116,6 +116,7 @@ pub(crate) fn listen(then: Callback<Vec<OpenedFile>>) {
     let on_paste = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
         let text = pasted_text(&event);
         let opens = match recognise("", &text) {
+            _ if is_within(&event, ".dump") => true,
             Content::Unknown => false,
             Content::Scenario | Content::Lesson | Content::Link(_) if is_within(&event, ".manifest") => true,
             _ => !is_within(&event, "input, textarea, [contenteditable=true]"),

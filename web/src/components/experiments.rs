@@ -1,7 +1,7 @@
 //! The dialog of experiments: the present one, the page's scenarios, and saved ones.
 
-use super::masks::{secrets_choice, variables_choice};
-use crate::app::{Action, DisplayAction, ExperimentView, ExperimentsAction, LessonAction, Summary, shown_name};
+use super::masks::{names_choice, secrets_choice, variables_choice};
+use crate::app::{Action, DisplayAction, DumpAction, ExperimentView, ExperimentsAction, LessonAction, Summary, shown_name};
 use crate::browser::dom::input_value;
 use crate::browser::{clock, files};
 use crate::words::{language, t, tf};
@@ -70,11 +70,13 @@ fn present(experiment: &ExperimentView, act: &Callback<Action>) -> Html {
                 <button type="button" class="btn" onclick={on_click(ExperimentsAction::CopyScenario)}>{ t("Copy as scenario") }</button>
                 { file_button(act) }
                 <button type="button" class="btn" onclick={on_click(ExperimentsAction::New)}>{ t("New experiment") }</button>
+                <button type="button" class="btn" aria-haspopup="dialog" onclick={act.reform(|_: MouseEvent| Action::Dump(DumpAction::Ask))}>{ t("Explain my stuck rollout") }</button>
                 if has_hidden_watch_list {
                     <button type="button" class="btn" onclick={on_click(ExperimentsAction::ShowWatchList(true))}>{ t("What to watch for") }</button>
                 }
             </div>
             { secrets_choice(&experiment.found, experiment.masks, act) }
+            { names_choice(experiment.masks_names, act) }
             { variables_choice(&experiment.found, experiment.masks, act) }
             if let Some(note) = &experiment.note_on_branches {
                 <p class="note">{ note }</p>

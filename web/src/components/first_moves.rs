@@ -1,6 +1,6 @@
 //! The first visit's other beginnings, beside the stage.
 
-use crate::app::{Action, ExperimentsAction, LessonAction};
+use crate::app::{Action, DumpAction, ExperimentsAction, LessonAction};
 use crate::words::t;
 use rollscope_words::key;
 use yew::prelude::*;
@@ -28,6 +28,7 @@ pub(crate) fn FirstMoves(FirstMovesProps { act }: &FirstMovesProps) -> Html {
             <ul class="picks">
                 { button(t("Take the course"), t("Short lessons, from the first Pod to a stuck rollout."), Action::Lesson(LessonAction::ToggleList)) }
                 { for SCENARIOS.map(|(id, title, about)| button(t(title), t(about), Action::Experiments(ExperimentsAction::StartExample(id)))) }
+                { button(t("Explain my stuck rollout"), t("Paste what kubectl prints. Nothing leaves this browser."), Action::Dump(DumpAction::Ask)) }
                 { button(t("Paste your own YAML"), t("It stays in this browser."), Action::Experiments(ExperimentsAction::Paste)) }
             </ul>
         </section>

@@ -1,7 +1,7 @@
 //! The manifest: the editor, or a text field until it is loaded, with problems and Apply.
 
 use super::old_versions;
-use crate::app::{Action, CompareAction, EditView, ManifestAction};
+use crate::app::{Action, CompareAction, DumpAction, EditView, ManifestAction};
 use crate::browser::dom::{input_value, is_apply_key};
 use crate::browser::editor::Note;
 use crate::check::OldVersion;
@@ -70,6 +70,9 @@ pub(crate) fn Manifest(props: &ManifestProps) -> Html {
                 { old_versions::changes(changes, &props.act) }
             } else if props.is_live {
                 { offer(t("This comes from a live cluster: it has fields that the server sets. Its status is ignored.").into(), t("Strip"), ManifestAction::Strip, &props.act) }
+                <p class="explain-offer">
+                    <button type="button" class="btn quiet" aria-haspopup="dialog" onclick={props.act.reform(|_: MouseEvent| Action::Dump(DumpAction::OpenDraft))}>{ t("Explain its rollout instead") }</button>
+                </p>
             }
             <div class="body">
                 <textarea id={FIELD_ID} aria-label={t("Manifest")} placeholder={t("Paste or write YAML. It stays in this browser.")} spellcheck="false" autocapitalize="off" hidden={props.has_editor}

@@ -33,6 +33,18 @@ pub(super) fn secrets_choice(found: &Found, masks: Masks, act: &Callback<Action>
     }
 }
 
+/// Says how much of a dump is passed on, and offers to mask it. `masks_names` is `None` without a dump.
+pub(super) fn names_choice(masks_names: Option<bool>, act: &Callback<Action>) -> Html {
+    let Some(is_masked) = masks_names else { return Html::default() };
+    let mask = act.reform(|event: Event| Action::Share(ShareAction::MaskNames(is_checked(&event))));
+    html! {
+        <div>
+            <p class="note">{ t("Of the dump, a link or a file keeps only what the Deployment on the stage needs, and those that your commands name.") }</p>
+            <label class="mask"><input type="checkbox" checked={is_masked} onchange={mask} />{ t("Mask names, images and addresses") }</label>
+        </div>
+    }
+}
+
 /// Lists the values of environment variables, and offers to mask them.
 pub(super) fn variables_choice(found: &Found, masks: Masks, act: &Callback<Action>) -> Html {
     if found.variables.is_empty() {

@@ -1,11 +1,13 @@
 //! Notices about the page, and what to watch for in a scenario.
 
+use super::dump::dump_time;
 use super::experiments::file_button;
 use super::icon::icon;
 use super::release;
-use crate::app::{Action, DisplayAction, ExperimentsAction, ManifestAction, Notice};
+use crate::app::{Action, DisplayAction, DumpAction, ExperimentsAction, ManifestAction, Notice};
 use crate::browser::storage::Refusal;
 use crate::words::{language, t, tf};
+use rollscope_api::time::Time;
 use rollscope_playground::gallery::Example;
 use rollscope_playground::limits::LimitMet;
 use rollscope_playground::link::LinkError;
@@ -20,11 +22,13 @@ pub(crate) struct NoticeBarProps {
     pub is_lesson: bool,
     /// The scenario whose watch list is shown.
     pub watched: Option<&'static Example>,
+    /// The time of the dump from which the experiment starts.
+    pub dumped_at: Option<Time>,
     pub act: Callback<Action>,
 }
 
 #[component]
-pub(crate) fn NoticeBar(NoticeBarProps { notice, refusal, is_lesson, watched, act }: &NoticeBarProps) -> Html {
+pub(crate) fn NoticeBar(NoticeBarProps { notice, refusal, is_lesson, watched, dumped_at, act }: &NoticeBarProps) -> Html {
     html! {
         <div class="notices" role="region" aria-label={t("Messages")}>
             if let Some(refusal) = refusal {
@@ -32,6 +36,12 @@ pub(crate) fn NoticeBar(NoticeBarProps { notice, refusal, is_lesson, watched, ac
             }
             if let Some(notice) = notice {
                 { message(notice, act) }
+            }
+            if let Some(time) = dumped_at {
+                <div class="notice calm from-dump">
+                    <p>{ tf("Simulated from a dump of {}.", &[&dump_time(*time)]) }</p>
+                    <button type="button" class="btn" aria-haspopup="dialog" onclick={act.reform(|_: MouseEvent| Action::Dump(DumpAction::ShowAnswer))}>{ t("Explanation") }</button>
+                </div>
             }
             if let Some(example) = watched {
                 { watch_list(example, act) }

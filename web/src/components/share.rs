@@ -2,7 +2,7 @@
 
 use super::embed::embed_side;
 use super::icon::icon;
-use super::masks::{secrets_choice, secrets_note, variables_choice};
+use super::masks::{names_choice, secrets_choice, secrets_note, variables_choice};
 use super::segments::segments;
 use crate::app::{Action, DisplayAction, EmbedChoices, ExperimentsAction, QrDrawing, ShareAction, SharedLink};
 use crate::browser::dom::{is_checked, is_target};
@@ -99,6 +99,7 @@ fn link_side(link: &SharedLink, copied: Option<bool>, act: &Callback<Action>) ->
                 </li>
             </ul>
             { secrets_note(&link.found) }
+            { names_choice(link.masks_names, act) }
             { variables_choice(&link.found, link.masks, act) }
             <div class="copy">
                 <input id={SHARED_TEXT_ID} type="text" readonly=true aria-label={t("The link")} value={link.address.clone()} />

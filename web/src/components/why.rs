@@ -214,7 +214,7 @@ pub(super) fn sum(decision: &WhyDecision) -> Html {
     html! { <><p class="function">{ &decision.function }</p>{ ledger(&decision.calculation) }</> }
 }
 
-fn ledger(calculation: &[CalculationRow]) -> Html {
+pub(super) fn ledger(calculation: &[CalculationRow]) -> Html {
     html! {
         if !calculation.is_empty() {
             <table class="ledger">

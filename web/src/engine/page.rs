@@ -294,7 +294,7 @@ impl Engine {
             actions: branch.actions().partition_point(|&action| action < steps),
             known_actions: branch.actions().len(),
             passed_marks: timeline.marks.partition_point(has_passed),
-            is_at_start: now_millis == 0 && here.inputs == 0,
+            is_at_start: branch.now() == branch.config().start() && here.inputs == 0,
             is_at_end: self.is_at_end(),
             has_commands_ahead: here.inputs < branch.inputs().len(),
         }

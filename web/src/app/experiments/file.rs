@@ -3,7 +3,8 @@
 use crate::app::{App, Message};
 use crate::browser::files;
 use crate::words::{t, tf};
-use rollscope_playground::redact::{Found, Masks, redact};
+use rollscope_playground::dump::share;
+use rollscope_playground::redact::{Found, Masks};
 use rollscope_playground::scenario::{FirstView, Scenario};
 use yew::prelude::*;
 
@@ -56,7 +57,11 @@ impl App {
         let scenario = self.engine.branch().to_file(name, &about);
         let stage = &self.display.stage;
         let (deployment, object) = (stage.deployment.clone(), self.display.details.clone());
-        redact(&Scenario { view: FirstView { grouping: stage.grouping, deployment, object, ..scenario.view }, ..scenario }, masks)
+        share(
+            &Scenario { view: FirstView { grouping: stage.grouping, deployment, object, ..scenario.view }, ..scenario },
+            masks,
+            self.share.masks_names,
+        )
     }
 
     pub(in crate::app) fn file_name(&self) -> String {

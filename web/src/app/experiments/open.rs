@@ -65,6 +65,13 @@ impl App {
             return self.import_everything(text);
         }
         self.experiments.is_open = false;
+        let contents: Vec<Content> = files.iter().filter_map(|file| Some(recognise(&file.name, &file.text.as_ref().ok()?.text))).collect();
+        let is_other = |content: &Content| matches!(content, Content::Scenario | Content::Lesson | Content::Link(_));
+        let is_asked_for = self.dump.is_open() && !contents.iter().any(is_other);
+        if is_asked_for || contents.contains(&Content::Dump) || contents == [Content::Printout] {
+            return self.open_dumps(ctx, files);
+        }
+        self.dump.close();
         let (mut manifests, mut others) = (Vec::new(), Vec::new());
         for OpenedFile { name, text } in files {
             match text {
@@ -89,7 +96,9 @@ impl App {
     /// Opens a text that is no manifest. Fails with the reason for the user.
     fn open_text(&mut self, ctx: &Context<App>, name: &str, Text { text, damaged_line }: Text) -> Result<(), String> {
         match (recognise(name, &text), damaged_line) {
-            (Content::Unknown | Content::Manifest, _) => return Err(t("it is not a manifest, scenario, lesson or link").to_string()),
+            (Content::Unknown | Content::Manifest | Content::Dump | Content::Printout, _) => {
+                return Err(t("it is not a manifest, scenario, lesson or link").to_string());
+            }
             (_, Some(line)) => return Err(tf("line {} is not UTF-8: save the file with this encoding", &[&line])),
             (Content::Address, _) => return Err(t("Rollscope fetches nothing: download the file yourself, then drop it here").to_string()),
             (Content::Link(fragment), _) => self.follow_fragment(ctx, fragment),
@@ -140,7 +149,7 @@ impl App {
         self.replay(ctx, Restoring::open(scenario), Source::Opened(opened));
     }
 
-    pub(super) fn show_opened(&mut self, experiment: Experiment, opened: OpenedScenario) {
+    pub(super) fn show_opened(&mut self, ctx: &Context<App>, experiment: Experiment, opened: OpenedScenario) {
         let time = clock(experiment.branch().now());
         self.begin(experiment, opened.name, opened.about, opened.example);
         let stage = &mut self.display.stage;
@@ -151,6 +160,9 @@ impl App {
             self.messages.notice = Some(Notice::FromLink(time));
         }
         self.show_linked_comparison(opened.is_from_link);
+        if self.engine.branch().inputs().is_empty() {
+            self.show_answer(ctx);
+        }
     }
 }
 

@@ -12,6 +12,7 @@ use crate::browser::{address, clock};
 use crate::words::language;
 use rollscope_playground::experiment::{Experiment, Restoring};
 use rollscope_playground::gallery::Example;
+use rollscope_playground::scenario::unpack_dump;
 use yew::prelude::*;
 
 /// A page is drawn only afterwards if restoring takes no longer than this, in milliseconds.
@@ -83,7 +84,7 @@ impl App {
             }
             None => {
                 self.welcome();
-                let last = storage::summaries(&self.store).into_iter().find(|summary| summary.commands > 0);
+                let last = storage::summaries(&self.store).into_iter().find(|summary| summary.commands > 0 || summary.pods > 0);
                 self.messages.notice = last.map(|summary| Notice::LastExperiment {
                     name: shown_name(&summary.name, &summary.example),
                     saved_at: clock::format(summary.saved_at, language().tag()),
@@ -108,7 +109,9 @@ impl App {
     /// Begins to restore an experiment. Returns a message if its text is damaged.
     fn restore(&mut self, ctx: &Context<App>, text: &str, reopened: Option<String>) -> Result<(), String> {
         let saved = SavedExperiment::parse(text)?;
-        let restoring = Restoring::new(&saved.branches, saved.current, saved.born).map_err(|error| scenario_error(&error))?;
+        let dump = saved.dump.as_deref().map(unpack_dump).transpose().map_err(|error| scenario_error(&error))?;
+        let restoring =
+            Restoring::with_dump(dump.as_ref(), &saved.branches, saved.current, saved.born).map_err(|error| scenario_error(&error))?;
         self.replay(ctx, restoring, Source::Saved { saved: Box::new(saved), reopened });
         Ok(())
     }
@@ -116,7 +119,7 @@ impl App {
     /// Plays an experiment and shows it, at once or after some frames.
     pub(super) fn replay(&mut self, ctx: &Context<App>, mut restoring: Restoring, source: Source) {
         if restoring.run(&mut time_limit(AT_ONCE_MS)) {
-            self.show_replayed(restoring.finish(), source);
+            self.show_replayed(ctx, restoring.finish(), source);
         } else {
             let frames = Frames::start(ctx.link().callback(|_| Message::Restore));
             self.experiments.restore = Some(Restore { restoring, source, _frames: frames });
@@ -124,12 +127,12 @@ impl App {
     }
 
     /// Restores a further slice.
-    pub(in crate::app) fn restore_slice(&mut self) {
+    pub(in crate::app) fn restore_slice(&mut self, ctx: &Context<App>) {
         let Some(mut restore) = self.experiments.restore.take() else { return };
         if restore.restoring.run(&mut time_limit(SLICE_MS)) {
             // A progress bar has taken the place of the page.
             self.manifest.editor.unmount();
-            self.show_replayed(restore.restoring.finish(), restore.source);
+            self.show_replayed(ctx, restore.restoring.finish(), restore.source);
         } else {
             self.experiments.restore = Some(restore);
         }
@@ -142,10 +145,10 @@ impl App {
         matches!(restore.source, Source::Saved { reopened: None, .. })
     }
 
-    fn show_replayed(&mut self, experiment: Experiment, source: Source) {
+    fn show_replayed(&mut self, ctx: &Context<App>, experiment: Experiment, source: Source) {
         match source {
             Source::Saved { saved, reopened } => self.show_restored(experiment, *saved, reopened),
-            Source::Opened(opened) => self.show_opened(experiment, opened),
+            Source::Opened(opened) => self.show_opened(ctx, experiment, opened),
         }
     }
 

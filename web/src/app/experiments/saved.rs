@@ -11,6 +11,8 @@ use serde_json::error::Category;
 
 /// Goes up whenever the format changes. `tests/compat` has a sample of each version.
 pub(super) const VERSION: u64 = 3;
+/// Only an experiment with a dump has this version, so that earlier releases still open all others.
+pub(super) const VERSION_WITH_DUMP: u64 = 4;
 
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub(in crate::app) struct SavedExperiment {
@@ -23,6 +25,9 @@ pub(in crate::app) struct SavedExperiment {
     pub example: String,
     pub shows_watch_list: bool,
     pub is_first_visit: bool,
+    /// The member `dump` of all branches' scenarios, as JSON.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dump: Option<String>,
     pub branches: Vec<SavedBranch>,
     /// The index of the branch that is shown.
     pub current: usize,
@@ -53,7 +58,7 @@ impl SavedExperiment {
     /// Returns a message for the user if the text is damaged or has another format.
     pub(super) fn parse(text: &str) -> Result<SavedExperiment, String> {
         let saved = match version(text)? {
-            1 | VERSION => serde_json::from_str(text),
+            1 | VERSION | VERSION_WITH_DUMP => serde_json::from_str(text),
             2 => serde_json::from_str::<Session>(text).map(SavedExperiment::from),
             version => return Err(tf("It was saved by another release of Rollscope, in format {}.", &[&version])),
         };
@@ -94,6 +99,7 @@ mod tests {
         let editing = Editing { line: "kubectl edit deploy".into(), at: SimTime(7), text: "a".into(), ..Editing::default() };
         let saved = SavedExperiment {
             version: VERSION,
+            dump: None,
             name: "Mine".into(),
             about: "One sentence.".into(),
             example: "update".into(),

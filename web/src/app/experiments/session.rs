@@ -54,6 +54,7 @@ impl From<Session> for SavedExperiment {
     fn from(session: Session) -> SavedExperiment {
         SavedExperiment {
             version: VERSION,
+            dump: None,
             name: session.name,
             about: session.about,
             example: session.example,
