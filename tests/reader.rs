@@ -95,7 +95,10 @@ fn the_first_error_names_the_slip_and_the_repair_gives_the_manifest() {
 
 #[test]
 fn no_valid_manifest_or_scenario_has_a_slip() {
-    for path in [files::with_extension("tests", "yaml"), files::with_extension("crates", "yaml")].concat() {
+    let mut paths = [files::with_extension("tests", "yaml"), files::with_extension("crates", "yaml")].concat();
+    // Dumps have prompts and other encodings on purpose.
+    paths.retain(|path| !path.parent().is_some_and(|folder| folder.ends_with("snapshots")));
+    for path in paths {
         assert_eq!(repair(&files::read(&path)).map(|repair| repair.slips), None, "{}", path.display());
     }
 }
