@@ -29,6 +29,7 @@ mod measure;
 mod parity;
 mod pasted_manifests;
 mod pictures;
+mod plan;
 mod pod_views;
 mod random;
 mod reader;

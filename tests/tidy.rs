@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 
 /// The layers in order. Each may only use the ones before it.
-const LAYERS: [&str; 10] = [
+const LAYERS: [&str; 11] = [
     "rollscope-documentation",
     "rollscope-api",
     "rollscope-words",
@@ -15,6 +15,7 @@ const LAYERS: [&str; 10] = [
     "rollscope-kubectl",
     "rollscope-manifest",
     "rollscope-playground",
+    "rollscope-plan",
     "rollscope-figure",
     "rollscope-conformance",
     "rollscope-web",

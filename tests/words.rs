@@ -144,6 +144,7 @@ fn every_text_is_translated_and_every_translation_is_used() {
         "crates/figure/src",
         "crates/kubectl/src",
         "crates/manifest/src",
+        "crates/plan/src",
         "crates/playground/src",
     ] {
         paths.extend(files::with_extension(folder, "rs"));

@@ -10,6 +10,7 @@ mod limits;
 mod link;
 mod lint;
 mod parity;
+mod plan;
 mod run;
 mod svg;
 mod test;
@@ -45,6 +46,8 @@ enum Command {
     Explain(explain::Arguments),
     /// Compare two to four runs, or variations of one: how long each takes, how many Pods stay available, and the room it needs.
     Compare(compare::Arguments),
+    /// Find the fastest strategy that fits your limits for each Deployment. Fails if a rollout as written is stuck or breaks a limit.
+    Plan(plan::Arguments),
     /// Draw an experiment at one moment as an SVG picture.
     Svg(svg::Arguments),
     /// Print a link that holds a scenario, for the page or for `rollscope run`.
@@ -94,6 +97,7 @@ fn main() -> ExitCode {
         Command::Svg(arguments) => svg::svg(&arguments),
         Command::Run { scenario, trace, release } => run::run(&scenario, trace, release),
         Command::Compare(arguments) => compare::compare(&arguments),
+        Command::Plan(arguments) => plan::plan(&arguments),
         Command::Link(arguments) => link::link(&arguments),
         Command::Lint(arguments) => lint::lint(&arguments),
         Command::Default { file, release } => default::default(&file, release),

@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-const COMMANDS: [&str; 11] = ["run", "explain", "compare", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
+const COMMANDS: [&str; 12] = ["run", "explain", "compare", "plan", "svg", "link", "lint", "default", "convert", "hash", "parity", "test"];
 const MANIFEST: &str = include_str!("../../../web/src/first.yaml");
 const SCENARIO: &str = include_str!("../../../tests/compat/38878c3/experiment.yaml");
 const LINKS: &str = include_str!("../../../tests/compat/38878c3/links.txt");

@@ -8,8 +8,9 @@ pub(crate) mod nodes;
 pub(crate) mod objects;
 pub(crate) mod workload;
 
+pub use gates::opening;
 pub use left_out::left_out;
-pub use list::{Alternative, Assumption, assumptions};
+pub use list::{Alternative, Assumption, assumptions, assumptions_about_objects};
 
 use crate::command::Command;
 use crate::deployment_view::autoscaler_of;

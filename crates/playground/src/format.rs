@@ -41,7 +41,7 @@ pub(crate) fn with_commas(digits: &str) -> String {
 }
 
 /// Returns `1 Pod`, `4 Pods` and so on.
-pub(crate) fn pod_count(count: impl Into<i64>, language: Language) -> String {
+pub fn pod_count(count: impl Into<i64>, language: Language) -> String {
     match count.into() {
         1 => language.word("1 Pod").to_string(),
         count => language.say("{} Pods", &[&count]),

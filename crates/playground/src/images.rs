@@ -161,7 +161,7 @@ fn next_version(image: &str) -> String {
 }
 
 /// Returns the command that gives a Deployment, `namespace/name`, another image. `context` is kubectl's own namespace.
-pub(crate) fn set_image(deployment: &str, context: &str, container: &str, image: &str) -> Command {
+pub fn set_image(deployment: &str, context: &str, container: &str, image: &str) -> Command {
     let (namespace, name) = deployment.split_once('/').unwrap_or((context, deployment));
     let namespace = namespace_flag(namespace, context);
     let assignment = format!("{container}={image}");
@@ -177,7 +177,7 @@ pub fn image_that_starts(from: Duration, to: Duration, terminate: Duration) -> I
 }
 
 /// Returns the command that changes how the containers of an image behave.
-pub(crate) fn injection(image: &str, behaviour: &ImageBehaviour) -> Command {
+pub fn injection(image: &str, behaviour: &ImageBehaviour) -> Command {
     let text = format!("{{\"image\":{},\"becomes\":{}}}", quoted(image), image_text(behaviour));
     Command::Inject(parse_injection(&text).expect("the text has the scenario format"))
 }

@@ -123,7 +123,7 @@ impl Manifest {
     }
 
     /// Parses the text again and returns the objects themselves.
-    pub(crate) fn values(&self) -> Vec<Value> {
+    pub fn values(&self) -> Vec<Value> {
         values(&self.text)
     }
 

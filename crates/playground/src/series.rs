@@ -82,7 +82,7 @@ impl Sample {
     }
 }
 
-pub(crate) fn amounts(list: &ResourceList) -> Amounts {
+pub fn amounts(list: &ResourceList) -> Amounts {
     [list.get("cpu").map_or(0, |cpu| cpu.milli_value()), list.get("memory").map_or(0, |memory| memory.value())]
 }
 

@@ -30,7 +30,7 @@ pub enum Done {
 
 impl Done {
     /// Returns what a kubectl command has printed on standard error, if it failed.
-    pub(crate) fn error(&self) -> Option<String> {
+    pub fn error(&self) -> Option<String> {
         let Done::Kubectl(process) = self else { return None };
         let has_failed = process.exit.is_some_and(|exit| exit != 0);
         has_failed.then(|| process.err.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n"))

@@ -26,7 +26,7 @@ pub use crate::deployment_view::{
     Bound, ConditionView, DeploymentView, Fill, LoadDial, PodView, ReplicaSetView, Row, RowBar, RowKind, Stuck, Undo,
 };
 pub use crate::explain::{Piece, Wait, WhyDecision, WhyView, sentence_text};
-pub use crate::format::{clock, decimal, duration, thousands};
+pub use crate::format::{clock, decimal, duration, pod_count, thousands};
 pub use crate::pod_state::PodState;
 pub use crate::rollout::version;
 pub use crate::scenario::Subject;

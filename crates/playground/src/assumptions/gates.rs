@@ -17,8 +17,8 @@ pub(super) fn openings(manifest: &Manifest, cluster: &Cluster) -> Vec<Command> {
     names.into_iter().filter(|name| !cluster.gate_keeper().knows(name)).map(|name| opening(name, Some(USUAL_DELAY))).collect()
 }
 
-/// `None` keeps the gate closed.
-pub(crate) fn opening(gate: &str, after: Option<Duration>) -> Command {
+/// Returns the command that lets a gate open after a time. `None` keeps it closed.
+pub fn opening(gate: &str, after: Option<Duration>) -> Command {
     let text = format!("{{\"gate\":{},\"opens\":{}}}", quoted(gate), quoted(&after.map_or_else(|| "never".to_string(), format_duration)));
     Command::Inject(parse_injection(&text).expect("the text has the scenario format"))
 }

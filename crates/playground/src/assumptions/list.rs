@@ -43,21 +43,22 @@ pub struct Alternative {
 
 /// The simplest model only assumes what its images say, and what is outside the cluster.
 pub fn assumptions(branch: &Branch, deployment: &str, language: Language) -> Vec<Assumption> {
-    let Some(d) = branch.cluster().store().deployment(deployment) else { return Vec::new() };
-    let lister = Lister { branch, d, spec: d.spec.template.spec.value(), rollout: branch.last_new_template(deployment), language };
+    let Some(lister) = Lister::new(branch, deployment, language) else { return Vec::new() };
     let mut all: Vec<Assumption> = lister.nodes().into_iter().collect();
     if branch.config().is_detailed() {
         let (init, running): (Vec<&Value>, Vec<&Value>) =
             references::containers(lister.spec).partition(|container| lister.is_plain_init(container));
         all.extend(running.into_iter().filter_map(|container| lister.start(container)));
         all.extend(init.into_iter().filter_map(|container| lister.init_container(container)));
-        let needed = Reference::merged(references::of_pod(lister.spec));
-        all.extend(needed.iter().filter_map(|reference| lister.disk(reference)));
-        all.extend(needed.iter().filter_map(|reference| lister.object(reference)));
-        all.extend(lister.images());
+        all.extend(lister.objects());
     }
     all.extend(lister.surroundings());
     all
+}
+
+/// Returns only the assumptions about the volumes, objects and images that the Pods need.
+pub fn assumptions_about_objects(branch: &Branch, deployment: &str, language: Language) -> Vec<Assumption> {
+    Lister::new(branch, deployment, language).map(|lister| lister.objects()).unwrap_or_default()
 }
 
 struct Lister<'a> {
@@ -69,7 +70,18 @@ struct Lister<'a> {
     language: Language,
 }
 
-impl Lister<'_> {
+impl<'a> Lister<'a> {
+    fn new(branch: &'a Branch, deployment: &str, language: Language) -> Option<Lister<'a>> {
+        let d = branch.cluster().store().deployment(deployment)?;
+        Some(Lister { branch, d, spec: d.spec.template.spec.value(), rollout: branch.last_new_template(deployment), language })
+    }
+
+    fn objects(&self) -> Vec<Assumption> {
+        let needed = Reference::merged(references::of_pod(self.spec));
+        let disks = needed.iter().filter_map(|reference| self.disk(reference));
+        disks.chain(needed.iter().filter_map(|reference| self.object(reference))).chain(self.images()).collect()
+    }
+
     fn before_rollout(&self, label: String, command: Command) -> Alternative {
         Alternative { label, command, before: self.rollout }
     }

@@ -185,7 +185,8 @@ fn read_taints(value: &Value) -> Result<Vec<Taint>, ScenarioError> {
     Ok(taints)
 }
 
-pub(crate) fn node_groups_text(groups: &[NodeGroup]) -> String {
+/// Returns the value of `nodes` in a scenario file.
+pub fn node_groups_text(groups: &[NodeGroup]) -> String {
     format!("[{}]", groups.iter().map(node_group_text).collect::<Vec<_>>().join(","))
 }
 

@@ -103,9 +103,18 @@ impl Scenario {
 
     /// Runs the scenario within other limits, and returns the one that it meets.
     pub fn limit_with(&self, limits: Limits) -> Option<LimitMet> {
-        let mut simulation = Simulation::new(&ClusterConfig { limits, ..self.config.clone() });
+        self.play_in(&ClusterConfig { limits, ..self.config.clone() }).limit()
+    }
+
+    /// Returns the simulation at the end of the scenario, without a history.
+    pub fn play(&self) -> Simulation {
+        self.play_in(&self.config)
+    }
+
+    fn play_in(&self, config: &ClusterConfig) -> Simulation {
+        let mut simulation = Simulation::new(config);
         advance(self, &mut simulation, self.until, &mut |simulation| drop(simulation.take_changes()));
-        simulation.limit()
+        simulation
     }
 }
 
