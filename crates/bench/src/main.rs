@@ -1,7 +1,9 @@
 //! Measures rollouts natively: `rollscope-bench 10 100 1000`. Prints a JSON object for each, one for going to moments of a history,
-//! one for each kind of growth, and one for explaining a dump.
+//! one for each kind of growth, one for explaining a dump, and two for plans.
 
-#![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "a command-line tool")]
+#![allow(clippy::print_stdout, clippy::disallowed_methods, clippy::disallowed_types, reason = "a command-line tool")]
+
+mod plans;
 
 use cpu_time::ProcessTime;
 use rollscope_bench::{History, Readiness, dump, roll_out, roll_out_in_company, roll_out_in_detail, roll_out_under_quota, set_images};
@@ -19,6 +21,7 @@ fn main() {
     println!("{}", measure_growth("steps that set an image", 500, set_images));
     println!("{}", measure_growth("Pods under a quota", 2_500, roll_out_under_quota));
     println!("{}", measure_dump(200));
+    plans::measure_plans().iter().for_each(|plan| println!("{plan}"));
     for pods in std::env::args().skip(1).filter_map(|argument| argument.parse().ok()).filter(|&pods| pods > 0) {
         for readiness in Readiness::ALL {
             println!("{}", measure_rollout(pods, readiness.name(), || roll_out(pods, readiness)));

@@ -48,6 +48,7 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
     print_history(&native, &chromium);
     print_growth(&native);
     print_dump(&native);
+    print_plans(&native);
     let oracle = options.oracle.clone().map(|path| path.map_or_else(|| oracle::cluster(project, oracle::DEFAULT), Ok)).transpose()?;
     let oracle = oracle.map(|path| rivals::oracle(&path, &native)).transpose()?;
     let peer = options.peer.then(|| rivals::peer(project, &native)).transpose()?;
@@ -144,6 +145,20 @@ fn print_dump(native: &[Value]) {
     );
     println!("  {explaining:.0} ms, {:.1} times as long as parsing it; the aim is at most 3", explaining / parsing);
     println!("  {:.0} MB of memory, {:.1} times its size; the aim is at most 20", peak / 1e6, peak / size);
+}
+
+fn print_plans(native: &[Value]) {
+    println!("Plans with all cells of their maps, natively:");
+    for row in native {
+        let Some(name) = row["plan"].as_str() else { continue };
+        let [rollouts, milliseconds] = ["rollouts", "milliseconds"].map(|key| row[key].as_f64().unwrap_or(f64::NAN));
+        let pair = |key: &str| [0, 1].map(|index| row[key][index].as_f64().unwrap_or(f64::NAN));
+        let ([one, two], [few, many], [small, large]) =
+            (pair("elapsedByThreads"), pair("runs"), pair("peakBytes").map(|bytes| bytes / 1e6));
+        println!("  {name}: {rollouts} rollouts, {:.1} per second and core", rollouts * 1e3 / milliseconds);
+        println!("    {one:.0} ms on one core and {two:.0} ms on two, {:.2} times as fast", one / two);
+        println!("    peak heap {small:.2} MB with {few} runs of each strategy, {large:.2} MB with {many}");
+    }
 }
 
 fn print_page(rows: &[Value]) {
