@@ -78,6 +78,16 @@ test("a link opens without a network, in the page and as a figure", async (t) =>
   assert.deepEqual(page.problems, []);
 });
 
+test("the planner and its workers start without a network", async (t) => {
+  const { host, goOffline, context } = await newHost(t);
+  await isKept(await openPage(t, host, { context, isFirstVisit: true }));
+  await goOffline();
+  const page = await openPage(t, host, { context, isFirstVisit: true, path: "#plan" });
+  await page.locator(".gauge").first().waitFor();
+  assert.ok(page.workers().some((worker) => worker.url().includes("planner")));
+  assert.deepEqual(page.problems, []);
+});
+
 test("a new release waits for open tabs, then takes over without losing the experiment", async (t) => {
   const { folder, host, context } = await newHost(t);
   const first = await openPage(t, host, { context, panels: ["kubectl"] });

@@ -15,6 +15,7 @@ mod limits;
 mod manifest;
 mod messages;
 mod next_step;
+mod planner;
 mod records;
 mod release;
 mod share;
@@ -55,6 +56,7 @@ pub(crate) use lesson::{BetLine, LessonAction, LessonView};
 pub(crate) use manifest::{EditView, ManifestAction};
 pub(crate) use messages::Notice;
 pub(crate) use next_step::NextStep;
+pub(crate) use planner::{Dial, PlanAnswer, PlannerAction, PlannerLook, Question, Slider};
 pub(crate) use records::RecordsAction;
 pub(crate) use share::embed::{EmbedChoices, EmbedForm, Readers};
 pub(crate) use share::{QrDrawing, ShareAction, SharedLink, qr_code};
@@ -79,6 +81,7 @@ pub(crate) enum Action {
     Course(CourseAction),
     Compare(CompareAction),
     Dump(DumpAction),
+    Planner(PlannerAction),
 }
 
 pub(crate) enum Message {
@@ -112,6 +115,8 @@ pub(crate) enum Message {
     LessonLoaded(String, Option<String>),
     /// The author of a lesson has changed nothing since this change.
     AuthorRests(usize),
+    /// The work on a plan has gone on.
+    Planner(planner::PlannerMessage),
     /// Another link has come into the address.
     AddressChanged,
     /// Another tab has stored or deleted something.
@@ -139,6 +144,7 @@ pub(crate) struct App {
     course: CourseState,
     compare: compare::CompareState,
     dump: dump::DumpState,
+    planner: planner::PlannerState,
     messages: messages::Messages,
     store: store::Store,
     after_drawing: AfterDrawing,
@@ -184,6 +190,7 @@ impl Component for App {
             course: CourseState::default(),
             compare: compare::CompareState::default(),
             dump: dump::DumpState::default(),
+            planner: planner::PlannerState::new(),
             messages: messages::Messages::default(),
             store,
             after_drawing: AfterDrawing::default(),
@@ -191,6 +198,9 @@ impl Component for App {
             tab_completes: Callback::from(move |caret| link.get_component().is_some_and(|app| app.tab_completes(caret))),
         };
         app.open(ctx, saved);
+        if app.planner.is_open {
+            app.open_planner(ctx);
+        }
         app.follow_run(ctx);
         app.follow_comparison(ctx);
         app.finish_update(Redraw::Page);
@@ -219,6 +229,8 @@ impl Component for App {
             Message::DocumentationLoaded(line) => self.run_line(&line),
             Message::LessonLoaded(name, text) => self.open_lesson(ctx, name, text),
             Message::AuthorRests(changes) => self.preview_lesson(ctx, changes),
+            Message::Planner(message) => return self.update_planner(ctx, message),
+            Message::AddressChanged if planner::take_address() => self.open_planner(ctx),
             Message::AddressChanged => self.follow_address(ctx),
             Message::StorageChanged => self.follow_storage(),
             Message::Hidden => {
@@ -240,6 +252,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<App>, _first: bool) {
+        self.planner_was_drawn(ctx);
         if !std::mem::take(&mut self.after_drawing.is_page_new) {
             return;
         }
@@ -270,6 +283,7 @@ enum Redraw {
 
 impl App {
     fn act(&mut self, ctx: &Context<App>, action: Action) {
+        let action = self.planner.claim(action);
         let Some(action) = self.act_if_comparing(ctx, action) else { return };
         let before = (self.branch_numbers(), self.command_count());
         let given = self.engine.branch().moment().inputs;
@@ -278,7 +292,8 @@ impl App {
             matches!(action, Action::Display(_) | Action::Experiments(_) | Action::Records(_) | Action::Share(_) | Action::Lesson(_));
         let is_view = is_view || matches!(action, Action::Dump(_));
         let is_command = matches!(action, Action::Manifest(_) | Action::Terminal(_) | Action::Failures(_));
-        let only_looks = is_view || self.experiments.is_from_link && matches!(action, Action::Time(_));
+        let only_looks =
+            is_view || matches!(action, Action::Planner(_)) || self.experiments.is_from_link && matches!(action, Action::Time(_));
         self.experiments.is_touched |= !only_looks;
         match action {
             Action::Time(action) => self.act_on_time(ctx, action),
@@ -294,6 +309,7 @@ impl App {
             Action::Experiments(action) => return self.act_on_experiments(ctx, action),
             Action::Lesson(action) => return self.act_on_lesson(ctx, action),
             Action::Dump(action) => self.act_on_dump(ctx, action),
+            Action::Planner(action) => return self.act_on_planner(ctx, action),
             Action::Course(action) => self.act_on_course(ctx, action),
             Action::Compare(action) => self.act_on_compare(ctx, action),
         }

@@ -6,6 +6,7 @@ mod browser;
 mod check;
 mod components;
 mod engine;
+mod plan_job;
 mod words;
 
 use rollscope_playground::link::decode;
@@ -14,7 +15,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Enough for a rollout of 1,000 Pods. Untouched memory uses no physical RAM.
 const HEAP_BYTES: usize = 64 << 20;
 
-/// Does nothing, because workers load this program too: they call `check`, and `boot.js` calls `run`.
+/// Does nothing, because workers load this program too: they call `check` or `do_plan_job`, and `boot.js` calls `run`.
 fn main() {}
 
 /// Draws the page.

@@ -5,7 +5,7 @@ use crate::browser::dom;
 use crate::browser::room::STAGE_ID;
 use crate::components::{
     Compare, DetailPanel, DumpDialog, Experiments, Failures, FirstMoves, Help, LessonPanel, LessonText, Lessons, Manifest, NoticeBar,
-    PanelNames, Records, Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
+    PanelNames, Planner, Records, Share, Stage, Staggered, Terminal, Time, Timeline, TopBar, Visit, Why, apply_label,
 };
 use crate::engine::page::Selection;
 use crate::engine::page::forecast::Outlook;
@@ -83,6 +83,8 @@ impl App {
                             tab_completes={self.tab_completes.clone()} is_playing={self.time.is_playing()} act={act.clone()} />
                     }
                 </div>
+                <Planner key="planner" is_open={self.planner.is_open} question={self.planner.question.clone()} answer={self.planner.answer().clone()}
+                    is_busy={self.planner.is_busy()} look={self.planner.look.clone()} act={act.clone()} />
                 <Help key={format!("help-{tag}")} settings={settings.clone()} act={act.clone()} />
                 <Experiments key={format!("experiments-{tag}")} experiment={self.experiment_view()} is_open={self.experiments.is_open} act={act.clone()} />
                 <Lessons key={format!("lessons-{tag}")} progress={self.lesson.progress.clone()} drafts={self.lesson.drafts.clone()} course={self.course.clone()}

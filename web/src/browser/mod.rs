@@ -13,6 +13,7 @@ mod fingerprint;
 pub(crate) mod frames;
 pub(crate) mod keys;
 pub(crate) mod lessons;
+pub(crate) mod plan_worker;
 pub(crate) mod room;
 pub(crate) mod slide;
 pub(crate) mod storage;

@@ -1,7 +1,7 @@
 //! The dialog of experiments: the present one, the page's scenarios, and saved ones.
 
 use super::masks::{names_choice, secrets_choice, variables_choice};
-use crate::app::{Action, DisplayAction, DumpAction, ExperimentView, ExperimentsAction, LessonAction, Summary, shown_name};
+use crate::app::{Action, DisplayAction, DumpAction, ExperimentView, ExperimentsAction, LessonAction, PlannerAction, Summary, shown_name};
 use crate::browser::dom::input_value;
 use crate::browser::{clock, files};
 use crate::words::{language, t, tf};
@@ -71,6 +71,7 @@ fn present(experiment: &ExperimentView, act: &Callback<Action>) -> Html {
                 { file_button(act) }
                 <button type="button" class="btn" onclick={on_click(ExperimentsAction::New)}>{ t("New experiment") }</button>
                 <button type="button" class="btn" aria-haspopup="dialog" onclick={act.reform(|_: MouseEvent| Action::Dump(DumpAction::Ask))}>{ t("Explain my stuck rollout") }</button>
+                <button type="button" class="btn" onclick={act.reform(|_: MouseEvent| Action::Planner(PlannerAction::Open))}>{ t("Plan a rollout") }</button>
                 if has_hidden_watch_list {
                     <button type="button" class="btn" onclick={on_click(ExperimentsAction::ShowWatchList(true))}>{ t("What to watch for") }</button>
                 }

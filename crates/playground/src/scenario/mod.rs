@@ -14,9 +14,9 @@ mod run;
 mod trace;
 mod write;
 
-pub use dump::{pack_dump, unpack_dump};
 pub use cluster::node_groups_text;
 pub(crate) use cluster::{cluster_json, parse_cluster};
+pub use dump::{pack_dump, unpack_dump};
 pub use duration::{format_duration, parse_duration};
 pub use first_view::{FirstView, Grouping, Subject};
 pub(crate) use image::image_text;

@@ -111,6 +111,7 @@ impl App {
     /// Opens the link that has come into the address, or says what is wrong with it.
     pub(in crate::app) fn follow_address(&mut self, ctx: &Context<App>) {
         if let Some(fragment) = address::fragment() {
+            self.close_planner();
             self.follow_fragment(ctx, fragment);
         }
     }
@@ -135,7 +136,7 @@ impl App {
         self.experiments.storage.set_link(fragment);
     }
 
-    fn open_scenario(&mut self, ctx: &Context<App>, scenario: Scenario, is_from_link: bool) {
+    pub(in crate::app) fn open_scenario(&mut self, ctx: &Context<App>, scenario: Scenario, is_from_link: bool) {
         if let Some(met) = (!is_from_link).then(|| scenario.limit_in_advance()).flatten() {
             (self.experiments.is_open, self.messages.notice) = (false, Some(Notice::TooLarge(met)));
             return;
