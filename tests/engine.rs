@@ -14,6 +14,7 @@ mod failures;
 mod failures_detailed;
 mod files;
 mod fingerprints;
+mod first_design;
 mod gallery;
 mod goals;
 mod kubectl_completion;

@@ -232,13 +232,13 @@ fn a_switch_names_commands_that_end_differently() {
 fn the_document_lists_all_facts() {
     const HEADING: &str = "## All differences\n\nEach sentence is true in the releases beside it, and in no others.\n";
     let row = |fact: &Fact| {
-        let releases: Vec<&str> = Release::ALL.iter().filter(|release| release.has(*fact)).map(|release| release.name()).collect();
-        let range = match releases[..] {
-            [first, .., last] if last == Release::NEWEST.name() => format!("since {first}"),
+        let range = |releases: &[Release]| match releases {
+            [first, .., Release::NEWEST] => format!("since {first}"),
             [first, .., last] => format!("{first} to {last}"),
-            _ => releases.concat(),
+            _ => releases[0].to_string(),
         };
-        format!("| {range} | {} |\n", fact.sentence().replace('|', "\\|"))
+        let ranges: Vec<String> = Release::ALL.split(|release| !release.has(*fact)).filter(|run| !run.is_empty()).map(range).collect();
+        format!("| {} | {} |\n", ranges.join(", "), fact.sentence().replace('|', "\\|"))
     };
     let table = |facts: &[Fact]| {
         format!("\n### {}\n\n| Releases | Fact |\n|---|---|\n{}", facts[0].part(), facts.iter().map(row).collect::<String>())

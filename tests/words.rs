@@ -135,8 +135,10 @@ fn is_prose(before: &str, text: &str) -> bool {
 #[test]
 fn every_text_is_translated_and_every_translation_is_used() {
     let root = files::root();
-    let mut paths =
-        Vec::from(["not_modelled.rs", "hint.rs", "release.rs", "release/facts.rs"].map(|name| root.join("crates/api/src").join(name)));
+    let mut paths = Vec::from(
+        ["not_modelled.rs", "hint.rs", "first_design/manifests.rs", "release.rs", "release/facts.rs"]
+            .map(|name| root.join("crates/api/src").join(name)),
+    );
     for folder in [
         "web/src",
         "crates/embed/src",

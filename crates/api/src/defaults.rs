@@ -5,6 +5,7 @@
 //! types and back. Objects of other kinds only get a namespace.
 
 mod autoscaler;
+mod first_design;
 mod image_name;
 mod pod;
 mod pod_spec;
@@ -30,6 +31,8 @@ pub fn apply(object: &mut Value) {
         set_default(object.entry("metadata"), "namespace", NAMESPACE);
     }
     match (kind.as_str(), api_version.as_str()) {
+        ("Deployment", crate::first_design::API_VERSION) => first_design::deployment(object),
+        ("ReplicationController", "v1") => first_design::replication_controller(object),
         ("Deployment", _) => deployment(object),
         ("ReplicaSet", _) => replica_set(object),
         ("Pod", "v1") => pod(object),

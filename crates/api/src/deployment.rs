@@ -1,5 +1,6 @@
 //! Deployments (`k8s.io/api/apps/v1`), with the fields that their controller needs.
 
+use crate::first_design;
 use crate::int_or_string::IntOrString;
 use crate::labels::LabelSelector;
 use crate::meta::ObjectMeta;
@@ -28,6 +29,8 @@ pub struct DeploymentSpec {
     pub selector: Rc<LabelSelector>,
     pub template: Rc<PodTemplateSpec>,
     pub strategy: DeploymentStrategy,
+    /// A percentage in maxUnavailable is rounded up, as in the first design. Never sent.
+    pub rounds_unavailable_up: bool,
     /// Seconds for which a Pod must be Ready before it counts as available.
     pub min_ready_seconds: i32,
     /// Number of old ReplicaSets to keep. `None` keeps all of them.
@@ -71,6 +74,8 @@ pub struct DeploymentStatus {
     /// Number of collisions between hashes of Pod templates. `None` if there were none.
     pub collision_count: Option<i32>,
     pub conditions: EcoVec<DeploymentCondition>,
+    /// The rollout of the current template has been complete. Only for the first design, which has no conditions. Never sent.
+    pub is_rolled_out: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -81,17 +86,20 @@ pub struct Deployment {
 }
 
 impl Deployment {
-    /// Expects a decoded and defaulted apps/v1 Deployment.
+    /// Expects a decoded and defaulted Deployment of apps/v1 or of the first design.
     pub fn from_value(value: &Value) -> Deployment {
         Deployment {
             metadata: value.get("metadata").map(ObjectMeta::from_value).unwrap_or_default(),
-            spec: DeploymentSpec::from_value(value.get("spec").unwrap_or(&Value::default())),
+            spec: DeploymentSpec::of(value),
             status: value.get("status").map(DeploymentStatus::from_value).unwrap_or_default(),
         }
     }
 
     /// Returns the object as the API server sends it.
     pub fn to_value(&self) -> Value {
+        if self.metadata.is_first_design {
+            return first_design::deployment_value(self);
+        }
         Value::map([
             ("apiVersion", Value::from("apps/v1")),
             ("kind", Value::from("Deployment")),
@@ -107,8 +115,23 @@ pub(crate) fn int32(value: &Value, key: &str) -> Option<i32> {
     value.get(key).and_then(Value::as_i64).and_then(|number| i32::try_from(number).ok())
 }
 
+impl DeploymentStrategy {
+    pub(crate) fn to_value(&self) -> Value {
+        match self {
+            DeploymentStrategy::Recreate => Value::map([("type", Value::from("Recreate"))]),
+            DeploymentStrategy::RollingUpdate { max_unavailable, max_surge } => Value::map([
+                ("rollingUpdate", Value::map([("maxSurge", max_surge.to_value()), ("maxUnavailable", max_unavailable.to_value())])),
+                ("type", Value::from("RollingUpdate")),
+            ]),
+        }
+    }
+}
+
 impl DeploymentSpec {
-    fn from_value(value: &Value) -> DeploymentSpec {
+    fn of(deployment: &Value) -> DeploymentSpec {
+        let (empty, is_first_design) = (Value::default(), first_design::has_its_type(deployment));
+        let value = deployment.get("spec").unwrap_or(&empty);
+        let with_min_ready_seconds = if is_first_design { value.at_path(&["strategy", "rollingUpdate"]).unwrap_or(&empty) } else { value };
         let strategy = match value.at_path(&["strategy", "type"]).and_then(Value::as_str) {
             Some("Recreate") => DeploymentStrategy::Recreate,
             _ => {
@@ -121,10 +144,11 @@ impl DeploymentSpec {
         };
         DeploymentSpec {
             replicas: int32(value, "replicas").unwrap_or(1),
-            selector: Rc::new(value.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
+            selector: Rc::new(first_design::label_selector(deployment).as_ref().map(LabelSelector::from_value).unwrap_or_default()),
             template: value.get("template").map(PodTemplateSpec::from_value).map(Rc::new).unwrap_or_default(),
             strategy,
-            min_ready_seconds: int32(value, "minReadySeconds").unwrap_or(0),
+            rounds_unavailable_up: is_first_design,
+            min_ready_seconds: int32(with_min_ready_seconds, "minReadySeconds").unwrap_or(0),
             revision_history_limit: int32(value, "revisionHistoryLimit"),
             paused: value.get("paused").and_then(Value::as_bool).unwrap_or(false),
             progress_deadline_seconds: int32(value, "progressDeadlineSeconds"),
@@ -132,17 +156,10 @@ impl DeploymentSpec {
     }
 
     fn to_value(&self) -> Value {
-        let strategy = match &self.strategy {
-            DeploymentStrategy::Recreate => Value::map([("type", Value::from("Recreate"))]),
-            DeploymentStrategy::RollingUpdate { max_unavailable, max_surge } => Value::map([
-                ("rollingUpdate", Value::map([("maxSurge", max_surge.to_value()), ("maxUnavailable", max_unavailable.to_value())])),
-                ("type", Value::from("RollingUpdate")),
-            ]),
-        };
         let mut value = Value::map([
             ("replicas", Value::from(self.replicas)),
             ("selector", self.selector.to_value()),
-            ("strategy", strategy),
+            ("strategy", self.strategy.to_value()),
             ("template", self.template.to_value()),
         ]);
         if self.min_ready_seconds != 0 {
@@ -175,6 +192,7 @@ impl DeploymentStatus {
             terminating_replicas: int32(value, "terminatingReplicas"),
             collision_count: int32(value, "collisionCount"),
             conditions: value.get("conditions").map(Value::items).unwrap_or_default().iter().map(DeploymentCondition::from_value).collect(),
+            is_rolled_out: false,
         }
     }
 

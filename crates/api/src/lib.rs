@@ -11,6 +11,7 @@ pub mod endpoint_slice;
 pub mod errors;
 pub mod event;
 mod field;
+pub mod first_design;
 pub mod go_format;
 pub mod go_text;
 pub mod hint;

@@ -108,6 +108,8 @@ pub struct ObjectMeta {
     /// Number of further requests to scale to the current size that still update the object. Stands in for
     /// `managedFields`: in a real cluster, the first two such requests move the ownership of `spec.replicas`. Never sent.
     pub idle_scalings: u8,
+    /// The object belongs to the first design of Deployments, and is sent in its form. That has no owner references. Never sent.
+    pub is_first_design: bool,
     /// Set when deletion is requested. The object is gone by this time, unless finalizers remain.
     pub deletion_timestamp: Option<Time>,
     /// Grace period of the deletion.
@@ -146,6 +148,7 @@ impl Default for ObjectMeta {
             creation_timestamp: None,
             creation_nanos: 0,
             idle_scalings: 0,
+            is_first_design: false,
             deletion_timestamp: None,
             deletion_grace_period_seconds: None,
             labels: no_labels(),
@@ -197,6 +200,7 @@ impl ObjectMeta {
             creation_timestamp: time("creationTimestamp"),
             creation_nanos: 0,
             idle_scalings: 0,
+            is_first_design: false,
             deletion_timestamp: time("deletionTimestamp"),
             deletion_grace_period_seconds: number("deletionGracePeriodSeconds"),
             labels: map("labels"),
@@ -243,7 +247,7 @@ impl ObjectMeta {
                 put(key, Value::from(&**members));
             }
         }
-        if !self.owner_references.is_empty() {
+        if !self.owner_references.is_empty() && !self.is_first_design {
             put("ownerReferences", Value::from(self.owner_references.iter().map(OwnerReference::to_value).collect::<Vec<_>>()));
         }
         if !self.finalizers.is_empty() {

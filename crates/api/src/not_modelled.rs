@@ -129,7 +129,9 @@ pub fn find(object: &Value) -> Vec<NotModelled> {
     let mut found = Vec::new();
     match crate::decode::type_meta(object) {
         ("Pod", _) => find_in_pod(spec, "spec", &mut found),
-        ("Deployment" | "ReplicaSet", _) => find_in_pod(at(&["spec", "template", "spec"]), "spec.template.spec", &mut found),
+        ("Deployment" | "ReplicaSet" | "ReplicationController", _) => {
+            find_in_pod(at(&["spec", "template", "spec"]), "spec.template.spec", &mut found)
+        }
         ("Service", _) => {
             find_fields(&SERVICE, spec, "spec", &mut found);
             find_fields(&SERVICE_ANNOTATIONS, annotations, "metadata.annotations", &mut found);

@@ -1,6 +1,7 @@
 //! ReplicaSets (`k8s.io/api/apps/v1`), with the fields that controllers need.
 
 use crate::deployment::int32;
+use crate::first_design;
 use crate::labels::LabelSelector;
 use crate::meta::ObjectMeta;
 use crate::pod::PodTemplateSpec;
@@ -57,7 +58,7 @@ pub struct ReplicaSet {
 }
 
 impl ReplicaSet {
-    /// Expects a decoded and defaulted apps/v1 ReplicaSet.
+    /// Expects a decoded and defaulted apps/v1 ReplicaSet, or a ReplicationController.
     pub fn from_value(value: &Value) -> ReplicaSet {
         let empty = Value::default();
         let spec = value.get("spec").unwrap_or(&empty);
@@ -66,7 +67,7 @@ impl ReplicaSet {
             spec: ReplicaSetSpec {
                 replicas: int32(spec, "replicas").unwrap_or(1),
                 min_ready_seconds: int32(spec, "minReadySeconds").unwrap_or(0),
-                selector: Rc::new(spec.get("selector").map(LabelSelector::from_value).unwrap_or_default()),
+                selector: Rc::new(first_design::label_selector(value).as_ref().map(LabelSelector::from_value).unwrap_or_default()),
                 template: spec.get("template").map(PodTemplateSpec::from_value).map(Rc::new).unwrap_or_default(),
             },
             status: value.get("status").map(ReplicaSetStatus::from_value).unwrap_or_default(),
@@ -75,6 +76,9 @@ impl ReplicaSet {
 
     /// Returns the object as the API server sends it.
     pub fn to_value(&self) -> Value {
+        if self.metadata.is_first_design {
+            return first_design::replication_controller_value(self);
+        }
         let mut spec = Value::map([
             ("replicas", Value::from(self.spec.replicas)),
             ("selector", self.spec.selector.to_value()),

@@ -4,6 +4,7 @@
 //! that do not occur in one of the `ROOTS`, and the fields' descriptions.
 
 mod enums;
+mod first_design;
 #[rustfmt::skip]
 mod table;
 
@@ -178,7 +179,7 @@ impl Struct {
 }
 
 /// The top-level kinds: API version, kind and struct.
-static ROOTS: [(&str, &str, &Struct); 12] = [
+static ROOTS: [(&str, &str, &Struct); 14] = [
     ("apps/v1", "Deployment", &table::APPS_V1_DEPLOYMENT),
     ("apps/v1", "ReplicaSet", &table::APPS_V1_REPLICA_SET),
     ("v1", "Pod", &table::CORE_V1_POD),
@@ -191,6 +192,8 @@ static ROOTS: [(&str, &str, &Struct); 12] = [
     ("apps/v1beta1", "Deployment", &table::APPS_V1_DEPLOYMENT_V1BETA1),
     ("extensions/v1beta1", "Deployment", &table::APPS_V1_DEPLOYMENT_V1BETA1),
     ("extensions/v1beta1", "ReplicaSet", &table::APPS_V1_REPLICA_SET_V1BETA1),
+    (crate::first_design::API_VERSION, "Deployment", &first_design::DEPLOYMENT),
+    ("v1", "ReplicationController", &first_design::REPLICATION_CONTROLLER),
 ];
 
 /// Looks up a top-level kind.

@@ -13,6 +13,7 @@ mod budget;
 mod container;
 mod deployment;
 mod env;
+mod first_design;
 mod formats;
 pub(crate) mod ip;
 mod locate;
@@ -42,6 +43,9 @@ use rules::{Rule, Rules, validate};
 ///
 /// Models the strategies' `Validate`. For a budget, the registry checks the metadata afterwards.
 pub fn new_object_in(release: Release, kind: &str, object: &Value) -> Option<Vec<FieldError>> {
+    if crate::first_design::has_its_type(object) {
+        return Some(first_design::validate(release, object, None));
+    }
     let rules: Rules = match kind {
         "Deployment" => &[meta::NEW_OBJECT, deployment::DEPLOYMENT],
         "ReplicaSet" => &[meta::NEW_OBJECT, deployment::REPLICA_SET],

@@ -85,7 +85,7 @@ const DEPRECATED_ANNOTATIONS: &[(&str, &str)] = &[
 /// Returns the warnings for creating an object of a kind. Models the strategies' `WarningsOnCreate`.
 pub fn new_object_in(release: Release, kind: &str, object: &Value) -> Vec<String> {
     let (usage, spec) = match kind {
-        "Deployment" | "ReplicaSet" => ("this is used in Pod names and hostnames", "spec.template.spec"),
+        "Deployment" | "ReplicaSet" | "ReplicationController" => ("this is used in Pod names and hostnames", "spec.template.spec"),
         "Pod" => ("this is used in the Pod's hostname", "spec"),
         "Service" => return service::service(release, object),
         _ => return Vec::new(),
@@ -99,7 +99,7 @@ pub fn new_object_in(release: Release, kind: &str, object: &Value) -> Vec<String
 pub fn update_in(release: Release, kind: &str, new: &Value, old: &Value) -> Vec<String> {
     let generation = |object| Field::root(release, object, None).get("metadata.generation").int();
     match kind {
-        "Deployment" | "ReplicaSet" if generation(new) != generation(old) => {
+        "Deployment" | "ReplicaSet" | "ReplicationController" if generation(new) != generation(old) => {
             of_spec(&Field::root(release, new, None).get("spec.template.spec"))
         }
         "Service" => service::service(release, new),

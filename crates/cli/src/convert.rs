@@ -1,6 +1,7 @@
 //! `rollscope convert`: converts Deployments and ReplicaSets from the beta APIs to apps/v1.
 
 use crate::input::{print, read};
+use rollscope_api::release::Fact;
 use rollscope_manifest::lint::{OldManifest, convert_to_apps_v1};
 use std::path::Path;
 use std::process::ExitCode;
@@ -23,6 +24,9 @@ pub(crate) fn convert(file: &Path) -> Result<ExitCode, String> {
 /// Names the commands for both ways to use a manifest from an old tutorial.
 pub(crate) fn offers(old: OldManifest, command: &str, file: &str) -> String {
     let file = if file == "standard input" { "-" } else { file };
+    if old.release.has(Fact::FirstDesign) {
+        return format!("to use it in the first design of Deployments: rollscope {command} --release {} {file}\n", old.release);
+    }
     format!(
         "to use it as it was:      rollscope {command} --release {} {file}\nto convert it to apps/v1: rollscope convert {file}\n",
         old.release

@@ -2,7 +2,7 @@
 
 use crate::input::{print, read};
 use rollscope_api::release::Release;
-use rollscope_manifest::lint::{default_objects_in, without_defaults};
+use rollscope_manifest::lint::{default_objects_in, without_defaults_in};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -16,7 +16,7 @@ pub(crate) fn default(file: &Path, release: Release) -> Result<ExitCode, String>
             return Ok(ExitCode::FAILURE);
         }
     };
-    let skipped = Vec::from_iter(without_defaults(&source.text));
+    let skipped = Vec::from_iter(without_defaults_in(release, &source.text));
     if !skipped.is_empty() {
         anstream::eprintln!("{}: left out, because Rollscope does not know their defaults: {}", source.name, skipped.join(", "));
     }

@@ -33,6 +33,10 @@ pub enum Resource {
     EndpointSlices,
     PodDisruptionBudgets,
     PriorityClasses,
+    /// The first design serves this in place of `Deployments`, and stores its objects there.
+    FirstDeployments,
+    /// The first design serves this in place of `ReplicaSets`, and stores its objects there.
+    ReplicationControllers,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,9 +97,38 @@ pub const RESOURCES: [ResourceInfo; 19] = [
     info(Resource::PriorityClasses, "scheduling.k8s.io", "v1", "PriorityClass", "priorityclasses", "priorityclass", &["pc"]),
 ];
 
+/// Continues `RESOURCES` with those that have no table of their own.
+const OF_FIRST_DESIGN: [ResourceInfo; 2] = [
+    info(Resource::FirstDeployments, "experimental", "v1alpha1", "Deployment", "deployments", "deployment", &["deploy"]),
+    info(Resource::ReplicationControllers, "", "v1", "ReplicationController", "replicationcontrollers", "replicationcontroller", &["rc"]),
+];
+
+/// Returns the resources that a release serves.
+pub fn resources_of(release: Release) -> impl Iterator<Item = &'static ResourceInfo> + Clone {
+    RESOURCES.iter().map(move |info| info.resource.served_in(release).info())
+}
+
 impl Resource {
     pub fn info(self) -> &'static ResourceInfo {
-        &RESOURCES[self as usize]
+        RESOURCES.get(self as usize).unwrap_or_else(|| &OF_FIRST_DESIGN[self as usize - RESOURCES.len()])
+    }
+
+    /// Returns the resource in whose table the objects are. Changes name that one.
+    pub fn stored(self) -> Resource {
+        match self {
+            Resource::FirstDeployments => Resource::Deployments,
+            Resource::ReplicationControllers => Resource::ReplicaSets,
+            other => other,
+        }
+    }
+
+    /// Returns the resource as which a release serves the objects of a table.
+    pub fn served_in(self, release: Release) -> Resource {
+        match self {
+            Resource::Deployments if release.has(Fact::FirstDesign) => Resource::FirstDeployments,
+            Resource::ReplicaSets if release.has(Fact::FirstDesign) => Resource::ReplicationControllers,
+            other => other,
+        }
     }
 
     pub fn of_kind(kind: &str) -> Option<Resource> {

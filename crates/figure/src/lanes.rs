@@ -77,7 +77,7 @@ fn name(plan: &Plan, lane: &Lane, middle: f64) -> Vec<Element> {
     let rs = &lane.replica_set;
     let room = if plan.has_names_above { plan.width / 2.0 } else { plan.cells.left - 12.0 } - MARGIN;
     if rs.name.is_empty() {
-        let text = SMALL_STRONG.fit(plan.language.word("No ReplicaSet"), room);
+        let text = SMALL_STRONG.fit(&rs.kind.reword(plan.language.word("No ReplicaSet")), room);
         return vec![SMALL_STRONG.draw_in("soft", MARGIN, middle + 4.0, &text)];
     }
     let tag = SMALL_STRONG.fit(&rs.tag, room - 12.0);

@@ -107,7 +107,7 @@ impl Plan {
         let verdicts = if is_narrow { 0.0 } else { verdict_width(moments, language) + GAP };
         let track = Span { from: MARGIN + labels, width: width - 2.0 * MARGIN - labels - verdicts };
         let name = |lane: &Lane| match lane.replica_set.name.is_empty() {
-            true => SMALL_STRONG.width(language.word("No ReplicaSet")),
+            true => SMALL_STRONG.width(&lane.replica_set.kind.reword(language.word("No ReplicaSet"))),
             false => SMALL_STRONG.width(&lane.replica_set.tag) + 12.0,
         };
         let names = lanes.iter().map(name).fold(0.0, f64::max).ceil();

@@ -74,7 +74,7 @@ impl Scene {
             _ => "",
         };
         if !note.is_empty() {
-            return vec![Run::plain(note)];
+            return vec![Run::plain(deployment.kind.reword(note))];
         }
         let Some(why) = &self.why else { return Vec::new() };
         let (headline, reason) = (why.headline.iter().map(Run::of), why.reason.iter().map(Run::of));

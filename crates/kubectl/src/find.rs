@@ -8,7 +8,7 @@ use crate::error::CommandError;
 use crate::fields;
 use crate::flags::Call;
 use crate::manifests;
-use crate::resources::{ALL, mapping_in};
+use crate::resources::{all_in, mapping_in};
 use crate::selectors;
 use rollscope_api::beta;
 use rollscope_api::errors::ApiError;
@@ -68,6 +68,8 @@ pub(crate) struct Found {
     pub(crate) errors: Vec<CommandError>,
     /// Messages about objects in the manifest that are skipped, because Rollscope does not model their kinds.
     pub(crate) left_out: Vec<String>,
+    /// How the manifests were adapted to the first design.
+    pub(crate) warnings: Vec<String>,
     /// The command names exactly one object. Models `IntoSingleItemImplied`.
     pub(crate) single: bool,
     /// The objects were selected rather than named.
@@ -111,7 +113,7 @@ enum Form<'a> {
 
 /// Looks up the objects of a command. Fails if the arguments are invalid; missing objects are in `Found::errors`.
 pub(crate) fn find(context: &Context<'_>, call: &Call, query: Query<'_>) -> Result<Found, CommandError> {
-    let form = Form::of(query.args).map_err(CommandError::new)?;
+    let form = Form::of(query.args, all_in(call.release)).map_err(CommandError::new)?;
     manifests::check_paths(context, call)?;
     let has_selector = ["selector", "field-selector"].iter().any(|flag| !call.text(flag).trim().is_empty());
     let selects = has_selector || query.select_all || (query.type_means_all && matches!(form, Form::Types(_)));
@@ -133,12 +135,13 @@ pub(crate) fn find(context: &Context<'_>, call: &Call, query: Query<'_>) -> Resu
 }
 
 impl Form<'_> {
-    fn of(args: &[String]) -> Result<Form<'_>, &'static str> {
+    /// `all` has the types that the name `all` stands for.
+    fn of<'a>(args: &'a [String], all: &'static str) -> Result<Form<'a>, &'static str> {
         let [first, names @ ..] = args else { return Ok(Form::Empty) };
         let types = distinct(first.split(','));
         let pairs: Vec<(&str, &str)> = match (&types[..], names, args.iter().any(|arg| arg.contains('/'))) {
             (_, [], false) => {
-                return Ok(Form::Types(distinct(types.iter().flat_map(|&kind| if kind == "all" { ALL } else { kind }.split(',')))));
+                return Ok(Form::Types(distinct(types.iter().flat_map(|&kind| if kind == "all" { all } else { kind }.split(',')))));
             }
             ([kind], _, false) => return Ok(Form::Names(kind, names)),
             ([_], _, true) | (_, [], true) => args.iter().map(|arg| arg.split_once('/')).collect::<Option<_>>().ok_or(MIXED_FORMS)?,

@@ -7,7 +7,7 @@ use rollscope_api::decode::type_meta;
 use rollscope_api::hint::{Hint, did_you_mean};
 use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
-use rollscope_cluster::object::RESOURCES;
+use rollscope_cluster::object::{RESOURCES, Resource, resources_of};
 
 /// The kinds of each API version.
 const SERVED: &[(&str, &[&str])] = &[
@@ -169,6 +169,14 @@ pub fn canonical_kind(object: &Value) -> &'static str {
 /// Like [`canonical_kind`], with the beta versions of a release that has them.
 pub fn canonical_kind_in(release: Release, object: &Value) -> &str {
     if release.has(Fact::BetaApis) && beta::version_of(object).is_some() { object.text("kind") } else { canonical_kind(object) }
+}
+
+/// Returns the resource of an object, if the release serves it and it is modelled.
+pub fn resource_in(release: Release, object: &Value) -> Option<Resource> {
+    if rollscope_api::first_design::has_its_type(object) {
+        return resources_of(release).find(|info| (info.kind, info.api_version().as_str()) == type_meta(object)).map(|info| info.resource);
+    }
+    Resource::of_kind(canonical_kind_in(release, object)).filter(|resource| resource.served_in(release) == *resource)
 }
 
 /// Suggests another version or a similar kind for a kind that Kubernetes does not serve in this version.

@@ -23,6 +23,7 @@ mod shell_words;
 mod fields;
 mod files;
 mod find;
+pub mod first_design;
 mod manifests;
 mod replica_sets;
 mod resources;

@@ -11,12 +11,13 @@ use crate::flags::Call;
 use crate::not_modelled::kind_left_out_in;
 use rollscope_api::client_validation;
 use rollscope_api::decode;
+use rollscope_api::first_design;
 use rollscope_api::go_text::quote;
 use rollscope_api::hint::{Hint, did_you_mean};
 use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_api::yaml;
-use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
+use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo, resources_of};
 
 /// The namespace for objects that do not set one.
 #[derive(Clone, Copy, Debug)]
@@ -83,7 +84,14 @@ fn add_objects(release: Release, found: &mut Found, document: Value, namespace: 
     let is_list = fields::text(&document, &["kind"]).ends_with("List") && document.get("items").is_some();
     let objects = if is_list { fields::items(&document, &["items"]).to_vec() } else { vec![document] };
     let mut errors = Vec::new();
-    for object in objects {
+    for mut object in objects {
+        match first_design::adapt(release, &mut object) {
+            Ok(changes) => found.warnings.extend(changes.iter().map(|change| change.message.to_string())),
+            Err(unsupported) => {
+                errors.push(CommandError::new(unsupported.message).hint(unsupported.hint));
+                continue;
+            }
+        }
         if let Some(note) = kind_left_out_in(release, &object) {
             found.left_out.extend(note.printed());
             continue;
@@ -130,7 +138,7 @@ pub(crate) fn info_for_data(release: Release, object: Value, namespace: Namespac
                 "resource mapping not found for name: {name} namespace: {namespace} from {source}: {no_matches}\nensure CRDs are installed \
                  first"
             );
-            Err(with_kind_hint(&object, CommandError::new(text)))
+            Err(with_kind_hint(release, &object, CommandError::new(text)))
         }
     }
 }
@@ -140,14 +148,14 @@ pub(crate) fn info_for_data(release: Release, object: Value, namespace: Namespac
 fn info_for_object(release: Release, object: Value, namespace: Namespace<'_>) -> Result<Info, CommandError> {
     match rest_mapping(release, &object) {
         Ok(info) => in_namespace(info, object, namespace),
-        Err(no_matches) => Err(with_kind_hint(&object, CommandError::new(format!("unable to recognize {no_matches}")))),
+        Err(no_matches) => Err(with_kind_hint(release, &object, CommandError::new(format!("unable to recognize {no_matches}")))),
     }
 }
 
 /// Returns the resource of an object's apiVersion and kind. Models `RESTMapping` and `NoKindMatchError`.
 fn rest_mapping(release: Release, object: &Value) -> Result<&'static ResourceInfo, String> {
     let (version, kind) = (fields::text(object, &["apiVersion"]), fields::text(object, &["kind"]));
-    let mapping = RESOURCES.iter().find(|info| info.is_served_by(release, version) && info.kind.eq_ignore_ascii_case(kind));
+    let mapping = resources_of(release).find(|info| info.is_served_by(release, version) && info.kind.eq_ignore_ascii_case(kind));
     // The mapper also accepts the singular name of the resource as its kind: `deployment`.
     let mapping = mapping.filter(|info| info.kind == kind || info.singular == kind);
     mapping.ok_or_else(|| format!("no matches for kind {} in version {}", quote(kind), quote(version)))
@@ -181,7 +189,10 @@ pub(crate) fn namespace_mismatch(namespace: &str, enforced: &str) -> String {
     )
 }
 
-fn with_kind_hint(object: &Value, error: CommandError) -> CommandError {
+fn with_kind_hint(release: Release, object: &Value, error: CommandError) -> CommandError {
+    if let Some(hint) = crate::first_design::kind_hint(release, object) {
+        return error.hint(hint);
+    }
     let kind = fields::text(object, &["kind"]);
     if let Some(hint) = rollscope_api::beta::version_of(object).and_then(|version| crate::kinds::hint(version, kind)) {
         return error.hint(hint);

@@ -4,9 +4,10 @@
 use crate::fields;
 use crate::kinds::{self, Lookup};
 use rollscope_api::decode::type_meta;
+use rollscope_api::first_design;
 use rollscope_api::hint::Hint;
 use rollscope_api::not_modelled;
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::{Position, Value};
 use rollscope_words::{Language, key};
 
@@ -67,6 +68,7 @@ pub fn kind_left_out(object: &Value) -> Option<NotModelled> {
 pub fn kind_left_out_in(release: Release, object: &Value) -> Option<NotModelled> {
     let (kind, api_version) = type_meta(object);
     let (kind, reason) = match kinds::look_up(api_version, kind) {
+        _ if release.has(Fact::FirstDesign) && first_design::has_its_type(object) => return None,
         _ if kinds::is_old_and_not_modelled(release, api_version, kind) => (kind, key("{} is not simulated in this API version.")),
         Lookup::NotModelled(kind) => (kind, reason(kind)),
         Lookup::Custom => (kind, key("{} is a custom resource, which is not simulated.")),

@@ -2,6 +2,7 @@
 
 use crate::error::{Cause, CommandError};
 use crate::fields::text;
+use crate::first_design;
 use crate::kinds::not_modelled_resource;
 use crate::not_modelled;
 use rollscope_api::beta;
@@ -11,14 +12,24 @@ use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
 
-/// The resources of the category `all`, in the server's order.
-pub(crate) const ALL: &str = "pods,services,deployments,replicasets,horizontalpodautoscalers";
+/// Returns the resources of the category `all`, in the server's order.
+pub(crate) fn all_in(release: Release) -> &'static str {
+    match release.has(Fact::FirstDesign) {
+        true => "pods,replicationcontrollers,services,deployments,horizontalpodautoscalers",
+        false => "pods,services,deployments,replicasets,horizontalpodautoscalers",
+    }
+}
 
 /// Returns the resource that a name stands for in a release, and the version of its requests if that is a beta version.
 ///
 /// A name without a group stands for extensions/v1beta1 as long as the server has that.
 pub(crate) fn mapping_in(release: Release, name: &str) -> Result<(Resource, Option<&'static str>), CommandError> {
     let (resource, group) = name.split_once('.').unwrap_or((name, ""));
+    if release.has(Fact::FirstDesign)
+        && let Some(resource) = first_design::mapping(resource)
+    {
+        return Ok((resource?, None));
+    }
     let api_version = match group.split_once('.') {
         Some((version, group)) => format!("{group}/{version}"),
         None if "extensions".starts_with(group) => beta::EXTENSIONS.to_string(),

@@ -25,7 +25,7 @@ pub(crate) fn patch(context: &mut Context<'_>, info: &Info, kind: PatchType, pat
 
 /// Returns the Pod spec of an object: its own, or that of its Pod template. Models `UpdatePodSpecForObjectFn`.
 pub(crate) fn pod_spec(resource: Resource, object: &mut Value) -> Option<&mut Value> {
-    match resource {
+    match resource.stored() {
         Resource::Pods => Some(object.entry("spec")),
         Resource::Deployments | Resource::ReplicaSets => Some(object.entry("spec").entry("template").entry("spec")),
         _ => None,

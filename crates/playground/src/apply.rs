@@ -8,7 +8,7 @@ use crate::manifest::{Manifest, ManifestObject};
 use rollscope_api::value::Value;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::kubelet::ImageBehaviour;
-use rollscope_cluster::object::Resource;
+use rollscope_cluster::object::{Resource, resources_of};
 use rollscope_kubectl::Process;
 use std::collections::BTreeSet;
 
@@ -81,7 +81,9 @@ impl Manifest {
     pub fn missing_namespaces(&self, cluster: &Cluster) -> Vec<String> {
         let (mut created, mut missing) = (BTreeSet::new(), Vec::<String>::new());
         for object in self.objects() {
-            let Some(resource) = object.resource else { continue };
+            let served =
+                || resources_of(cluster.release()).map(|info| info.resource).find(|it| *it != it.stored() && it.info().kind == object.kind);
+            let Some(resource) = object.resource.or_else(served) else { continue };
             if resource == Resource::Namespaces {
                 created.insert(object.name.as_str());
             }

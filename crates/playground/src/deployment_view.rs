@@ -4,6 +4,7 @@
 //! ReplicaSet come from its status, as in `kubectl get rs`.
 
 mod bounds;
+mod first_design;
 mod names;
 mod obstacles;
 mod pod;
@@ -15,6 +16,7 @@ mod unowned;
 
 use crate::pod_state::PodState;
 use crate::rollout::{is_coming_up, is_complete, is_condition_good, owned_replica_sets};
+use crate::set_kind::SetKind;
 use bounds::{Counts, bounds};
 use ecow::EcoString;
 use names::name_replica_sets;
@@ -72,6 +74,7 @@ pub struct DeploymentView {
     pub ceiling: Option<Bound>,
     /// In the order of the API.
     pub conditions: Vec<ConditionView>,
+    pub kind: SetKind,
     /// Newest revision first.
     pub replica_sets: Vec<ReplicaSetView>,
     pub stuck: Option<Stuck>,
@@ -136,9 +139,11 @@ impl ConditionView {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaSetView {
+    pub kind: SetKind,
     pub name: String,
     /// The label `pod-template-hash`.
     pub hash: String,
+    /// For a ReplicationController, its place by age.
     pub revision: u32,
     /// Color, from 1 to 5. Does not change when an undo gives the ReplicaSet a new revision.
     pub hue: u8,
@@ -158,7 +163,7 @@ pub struct ReplicaSetView {
     pub current: u32,
     /// `status.readyReplicas`.
     pub ready: u32,
-    /// `status.availableReplicas`.
+    /// `status.availableReplicas`, or the available Pods of a ReplicationController.
     pub available: u32,
     pub terminating: u32,
     /// In the order in which they are drawn.
@@ -245,7 +250,7 @@ fn deployment_view(context: ViewContext<'_>, d: &Deployment, pods: &BTreeMap<Uid
         replica_set_view(context, d.spec.min_ready_seconds, is_new, rs, pods)
     };
     let mut replica_sets: Vec<ReplicaSetView> = owned.iter().map(view).collect();
-    replica_sets.sort_by_key(|rs| std::cmp::Reverse(rs.revision));
+    replica_sets.sort_by_key(|rs| std::cmp::Reverse((rs.is_new && d.metadata.is_first_design, rs.revision)));
     name_replica_sets(&mut replica_sets);
     rows::mark_requests(context.cluster, d, &mut replica_sets);
     let refusals = rows::mark_refusals(context, d, &mut replica_sets);
@@ -279,6 +284,7 @@ fn deployment_view(context: ViewContext<'_>, d: &Deployment, pods: &BTreeMap<Uid
         conditions: d.status.conditions.iter().map(|c| ConditionView::new(&c.kind, &c.status, &c.reason, &c.message)).collect(),
         floor,
         ceiling,
+        kind: SetKind::of(context.cluster.release()),
         replica_sets,
         rows: rows::rows(context.cluster, d, refusals, context.language),
     }

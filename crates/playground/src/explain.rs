@@ -4,6 +4,7 @@
 
 mod autoscaler;
 mod deployment;
+mod first_design;
 mod moment;
 mod next;
 mod replica_set;
@@ -183,7 +184,7 @@ fn explain_all(step: &Step, writer: Writer<'_>) -> Vec<(Kind, WhyDecision)> {
 
 fn explain(decision: &Decision, writer: Writer<'_>) -> Option<(Kind, WhyDecision)> {
     let Explanation { kind, sentence, calculation } = match &decision.rule {
-        Rule::Deployment(rule) => deployment::explain(rule, writer)?,
+        Rule::Deployment(rule) => first_design::explain(decision, writer).or_else(|| deployment::explain(rule, writer))?,
         Rule::ReplicaSet(rule) => replica_set::explain(rule, &decision.object, writer)?,
         Rule::Autoscaler(decision) => autoscaler::explain(decision, writer),
     };

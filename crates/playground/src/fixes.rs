@@ -8,7 +8,7 @@ use crate::branch::Branch;
 use crate::command::{Command, namespace_flag};
 use crate::deployment_view::{DeploymentView, lasting_obstacle};
 use crate::obstacle::Obstacle;
-use crate::rollout::deployment_of_pod;
+use crate::rollout::{deployment_of_pod, owned_replica_sets};
 use crate::what_if::Trial;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::pod::Pod;
@@ -79,7 +79,8 @@ fn candidates(cluster: &Cluster, d: &Deployment, view: &DeploymentView) -> Vec<(
     let (namespace, spec) = (d.metadata.namespace.as_str(), d.spec.template.spec.value());
     let obstacle = lasting_obstacle(cluster, namespace, &view.replica_sets, true);
     let mut fixes = Vec::new();
-    let exceeds_quota = view.conditions.iter().any(|condition| condition.message.contains("exceeded quota"));
+    let mut refusals = owned_replica_sets(cluster, d).flat_map(|rs| &rs.status.conditions);
+    let exceeds_quota = refusals.any(|condition| condition.message.contains("exceeded quota"));
     if (exceeds_quota || obstacle.as_ref().is_some_and(Obstacle::is_due_to_pods)) && view.floor.is_some() {
         fixes.push((key("Set maxUnavailable: 1"), patch(cluster, d, r#"{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}"#)));
         fixes.push((key("Use Recreate"), patch(cluster, d, r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#)));

@@ -48,7 +48,7 @@ impl Example {
 }
 
 /// In the order in which the page lists them.
-pub static LISTED: [Example; 25] = [
+pub static LISTED: [Example; 26] = [
     Example {
         id: "create",
         title: key("Create a Deployment"),
@@ -269,6 +269,17 @@ pub static LISTED: [Example; 25] = [
             key("The undo at 1:10 finds no revision to return to."),
         ],
         text: include_str!("gallery/history.yaml"),
+    },
+    Example {
+        id: "first-design",
+        title: key("The first design"),
+        about: key("A Deployment as it was first proposed takes over a ReplicationController."),
+        watch: &[
+            key("At 0:10, go step by step: template, Pods and selector get the hash, in this order."),
+            key("At 0:28 the Deployment is deleted. That is the pause: both versions keep five Pods."),
+            key("At 0:40 it is created again, finds the new version by its hash, and goes on."),
+        ],
+        text: include_str!("gallery/first-design.yaml"),
     },
 ];
 

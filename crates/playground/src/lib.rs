@@ -15,6 +15,7 @@ mod refusal;
 pub mod requests;
 mod rollout;
 pub mod series;
+mod set_kind;
 
 // The experiment: what the user does, and what follows from it.
 pub mod apply;

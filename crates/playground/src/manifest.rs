@@ -14,6 +14,7 @@ use crate::assumptions::ASSUMED;
 use dumped::DumpedStatus;
 use rollscope_api::decode::type_meta;
 use rollscope_api::defaults::image_name_error;
+use rollscope_api::first_design::API_VERSION;
 use rollscope_api::hint::Hint;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::release::Release;
@@ -211,7 +212,11 @@ fn object(value: &Value) -> ManifestObject {
     let grace_period = pod_spec.and_then(|spec| spec.get("terminationGracePeriodSeconds")?.as_i64());
     let replicas = value.at_path(&["spec", "replicas"]).and_then(|replicas| Some((replicas.as_i64()?, replicas.at)));
     // A manifest belongs to no release, so the beta versions count too.
-    let resource = Resource::of_kind(canonical_kind_in(Release::V1_15, value));
+    let resource = Resource::of_kind(if type_meta(value) == ("Deployment", API_VERSION) {
+        "Deployment"
+    } else {
+        canonical_kind_in(Release::V1_15, value)
+    });
     let has_pods = matches!(resource, Some(Resource::Deployments | Resource::ReplicaSets | Resource::Pods));
     ManifestObject {
         pod_spec: pod_spec.filter(|_| has_pods).cloned().map(Rc::new),

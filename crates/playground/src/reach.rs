@@ -2,7 +2,7 @@
 
 use crate::branch::Branch;
 use crate::command::{Command, ScenarioInjection};
-use crate::rollout::{deployment_of_pod, owner_key};
+use crate::rollout::{deployment_of, deployment_of_pod};
 use rollscope_cluster::apiserver::store::Change;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::injection::Injection;
@@ -32,7 +32,7 @@ impl Reach {
                         reach.templates.insert(d.metadata.key().to_string());
                     }
                 }
-                Some(Object::ReplicaSet(rs)) => reach.deployments.extend(owner_key(&rs.metadata)),
+                Some(Object::ReplicaSet(rs)) => reach.deployments.extend(deployment_of(cluster, rs)),
                 Some(Object::Pod(pod)) => reach.deployments.extend(deployment_of_pod(cluster, pod)),
                 Some(Object::Node(_)) => reach.has_nodes = true,
                 Some(object) if affects_pods(change.resource, cluster) => {
@@ -86,7 +86,7 @@ impl Branch {
 /// Returns the keys of Deployments with a ReplicaSet that has this image.
 fn deployments_with_image(cluster: &Cluster, image: &str) -> BTreeSet<String> {
     let owner = |object: &Object| match object {
-        Object::ReplicaSet(rs) if cluster.main_container().image_of_replica_set(rs) == image => owner_key(&rs.metadata),
+        Object::ReplicaSet(rs) if cluster.main_container().image_of_replica_set(rs) == image => deployment_of(cluster, rs),
         _ => None,
     };
     cluster.store().list(Resource::ReplicaSets).filter_map(owner).collect()

@@ -1,13 +1,14 @@
 //! Facts about a rollout that follow from its Deployment and ReplicaSets, without counting Pods.
 
 use rollscope_api::deployment::Deployment;
-use rollscope_api::meta::ObjectMeta;
+use rollscope_api::meta::{ObjectMeta, Uid};
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::annotations::{REVISION_ANNOTATION, REVISION_HISTORY_ANNOTATION};
 use rollscope_cluster::controllers::deployment::progress;
-use rollscope_cluster::object::{Object, Resource};
+use rollscope_cluster::controllers::first_design::claimant;
+use rollscope_cluster::object::{Kind, Object, Resource};
 use std::rc::Rc;
 
 /// Number of colors for ReplicaSets. The sixth one has the color of the first.
@@ -22,7 +23,9 @@ pub(crate) fn is_complete(d: &Deployment) -> bool {
 ///
 /// `active_replica_sets` is the number of ReplicaSets that have Pods or should have some.
 pub(crate) fn is_coming_up(d: &Deployment, active_replica_sets: usize) -> bool {
-    active_replica_sets <= 1 && d.status.conditions.iter().all(|condition| condition.reason != "NewReplicaSetAvailable")
+    active_replica_sets <= 1
+        && !d.status.is_rolled_out
+        && d.status.conditions.iter().all(|condition| condition.reason != "NewReplicaSetAvailable")
 }
 
 /// Returns whether a condition of this type is as it should be: `False` for ReplicaFailure, `True` for all others.
@@ -32,35 +35,60 @@ pub(crate) fn is_condition_good(kind: &str, status: &str) -> bool {
 
 pub(crate) fn owned_replica_sets<'a>(cluster: &'a Cluster, d: &'a Deployment) -> impl Iterator<Item = &'a Rc<ReplicaSet>> {
     cluster.store().list_in(Resource::ReplicaSets, &d.metadata.namespace).filter_map(|object| match object {
-        Object::ReplicaSet(rs) if rs.metadata.controller_of().is_some_and(|owner| owner.uid == d.metadata.uid) => Some(rs),
+        Object::ReplicaSet(rs) if owner_uid(cluster, rs) == Some(d.metadata.uid) => Some(rs),
         _ => None,
     })
 }
 
+/// Returns the UID of the object that controls a ReplicaSet, or of the Deployment that selects a ReplicationController.
+pub(crate) fn owner_uid(cluster: &Cluster, rs: &ReplicaSet) -> Option<Uid> {
+    if rs.metadata.is_first_design {
+        claimant(deployments(cluster), rs).map(|d| d.metadata.uid)
+    } else {
+        Some(rs.metadata.controller_of()?.uid)
+    }
+}
+
+/// Like `owner_uid`, but returns the key.
+pub(crate) fn deployment_of(cluster: &Cluster, rs: &ReplicaSet) -> Option<String> {
+    if rs.metadata.is_first_design { claimant(deployments(cluster), rs).map(|d| d.metadata.key().into()) } else { owner_key(&rs.metadata) }
+}
+
+pub(crate) fn deployments(cluster: &Cluster) -> impl Iterator<Item = &Rc<Deployment>> {
+    cluster.store().list(Resource::Deployments).filter_map(Deployment::of)
+}
+
 /// Returns the key of the object that controls this one.
-pub(crate) fn owner_key(metadata: &ObjectMeta) -> Option<String> {
+fn owner_key(metadata: &ObjectMeta) -> Option<String> {
     metadata.controller_of().map(|owner| format!("{}/{}", metadata.namespace, owner.name))
 }
 
 /// Returns the key of the Deployment that a Pod belongs to.
 pub(crate) fn deployment_of_pod(cluster: &Cluster, pod: &Pod) -> Option<String> {
-    owner_key(&cluster.store().replica_set(&owner_key(&pod.metadata)?)?.metadata)
+    deployment_of(cluster, cluster.store().replica_set(&owner_key(&pod.metadata)?)?)
 }
 
-/// Returns 0 if there is no revision yet.
-pub(crate) fn revision(metadata: &ObjectMeta) -> u32 {
+/// Returns 0 if there is no revision yet. ReplicationControllers have none, so those of a namespace are numbered by age instead.
+pub(crate) fn revision(cluster: &Cluster, metadata: &ObjectMeta) -> u32 {
+    if metadata.is_first_design {
+        return cluster
+            .store()
+            .list_in(Resource::ReplicaSets, &metadata.namespace)
+            .filter(|other| other.metadata().uid <= metadata.uid)
+            .count() as u32;
+    }
     metadata.annotation(REVISION_ANNOTATION).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 /// Returns the color of a ReplicaSet, from 1 to 5. It depends on the first revision, so an undo does not change it.
-pub(crate) fn hue(metadata: &ObjectMeta) -> u8 {
-    ((first_revision(metadata).max(1) - 1) % HUES + 1) as u8
+pub(crate) fn hue(cluster: &Cluster, metadata: &ObjectMeta) -> u8 {
+    ((first_revision(cluster, metadata).max(1) - 1) % HUES + 1) as u8
 }
 
 /// Returns the revision that a ReplicaSet was created with. An undo gives it a new revision and adds the old one to its history.
-fn first_revision(metadata: &ObjectMeta) -> u32 {
+fn first_revision(cluster: &Cluster, metadata: &ObjectMeta) -> u32 {
     let history = metadata.annotation(REVISION_HISTORY_ANNOTATION).unwrap_or_default();
-    history.split(',').filter_map(|text| text.trim().parse().ok()).min().unwrap_or_else(|| revision(metadata))
+    history.split(',').filter_map(|text| text.trim().parse().ok()).min().unwrap_or_else(|| revision(cluster, metadata))
 }
 
 /// Returns the tag of an image, or the last part of its name if it has no tag. A bare number would be no name, so `web:2` stays whole.
@@ -94,11 +122,11 @@ mod tests {
 
     #[test]
     fn undo_changes_the_revision_but_not_the_color() {
-        let mut metadata = ObjectMeta::default();
+        let (cluster, mut metadata) = (Cluster::new(&Default::default()), ObjectMeta::default());
         metadata.annotate(REVISION_ANNOTATION, "1");
-        let before = hue(&metadata);
+        let before = hue(&cluster, &metadata);
         metadata.annotate(REVISION_ANNOTATION, "3");
         metadata.annotate(REVISION_HISTORY_ANNOTATION, "1");
-        assert_eq!((revision(&metadata), hue(&metadata)), (3, before));
+        assert_eq!((revision(&cluster, &metadata), hue(&cluster, &metadata)), (3, before));
     }
 }

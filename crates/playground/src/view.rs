@@ -31,6 +31,7 @@ pub use crate::pod_state::PodState;
 pub use crate::rollout::version;
 pub use crate::scenario::Subject;
 pub use crate::series::Amounts;
+pub use crate::set_kind::SetKind;
 pub use containers::{ContainerView, ContainersView, Span, SpanKind};
 pub use detail::{Detail, OriginView, Turn, detail};
 pub use node_detail::NodeDetail;

@@ -11,6 +11,7 @@ use super::why::{sentence, sum};
 use crate::app::{Action, DisplayAction, TerminalAction, TimeAction};
 use crate::browser::files::copy;
 use crate::words::{t, tf};
+use rollscope_playground::view::SetKind;
 use rollscope_playground::view::{Detail, OriginView, Subject, Turn};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,7 +35,7 @@ pub(crate) fn DetailPanel(DetailPanelProps { detail, act }: &DetailPanelProps) -
                 { for detail.placement.as_ref().map(placement::placement) }
                 { for detail.node.as_ref().map(|view| node::node(view, act)) }
                 { origin(detail, act) }
-                { for detail.turn.as_ref().map(turn) }
+                { for detail.turn.as_ref().map(|it| turn(it, detail.set_kind)) }
                 if !detail.conditions.is_empty() {
                     <h3>{ t("Conditions") }</h3>
                     { conditions(detail) }
@@ -78,7 +79,7 @@ fn facts(detail: &Detail) -> Html {
                 <div><dt>{ t("State") }</dt><dd><b>{ state_words(pod) }</b></dd></div>
             }
             if let Some((tag, hue)) = tag {
-                <div><dt>{ "ReplicaSet" }</dt><dd><span class={classes!("tag", format!("hue-{hue}"))}>{ tag }</span></dd></div>
+                <div><dt>{ detail.set_kind.name() }</dt><dd><span class={classes!("tag", format!("hue-{hue}"))}>{ tag }</span></dd></div>
             }
             { for detail.facts.iter().filter(|(_, value)| !value.is_empty()).map(|(label, value)| html! { <div><dt>{ t(label) }</dt><dd>{ value }</dd></div> }) }
         </dl>
@@ -119,7 +120,7 @@ fn draw_origin(head: &'static str, origin: &OriginView, act: &Callback<Action>) 
 }
 
 /// Tells when a Pod would be deleted if its ReplicaSet were scaled down now.
-fn turn(turn: &Turn) -> Html {
+fn turn(turn: &Turn, kind: SetKind) -> Html {
     let short = |name: &str| name.rsplit('-').next().unwrap_or_default().to_string();
     let place = match turn.rank {
         1 => t("It would be deleted first.").to_string(),
@@ -127,7 +128,7 @@ fn turn(turn: &Turn) -> Html {
     };
     html! {
         <section class="origin">
-            <h3>{ t("If its ReplicaSet had to delete a Pod") }</h3>
+            <h3>{ kind.reword(t("If its ReplicaSet had to delete a Pod")) }</h3>
             <p><b>{ place }</b></p>
             if let Some((next, reason)) = &turn.before {
                 <p>{ tf("It is deleted before {0}: {1}.", &[&short(next), reason]) }</p>

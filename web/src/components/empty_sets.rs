@@ -2,7 +2,7 @@
 
 use crate::app::{Action, DisplayAction};
 use crate::words::{t, tf};
-use rollscope_playground::view::{ReplicaSetView, Subject};
+use rollscope_playground::view::{ReplicaSetView, SetKind, Subject};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -24,11 +24,16 @@ pub(crate) fn EmptySets(EmptySetsProps { replica_sets, namespace, act }: &EmptyS
             </button>
         }
     };
+    let kind = replica_sets.first().map(|rs| rs.kind).unwrap_or_default();
     html! {
-        <section class="lane empty shared" aria-label={t("ReplicaSets without Pods")}>
+        <section class="lane empty shared" aria-label={kind.reword(t("ReplicaSets without Pods"))}>
             <div class="id"><div class="name">{ tf("{} empty ones", &[&replica_sets.len()]) }</div></div>
             <div class="all">
-                <p class="purpose">{ t("0 Pods each. Kept so that") }{ " " }<code>{ "rollout undo" }</code>{ " " }{ t("can return to them.") }</p>
+                if kind == SetKind::ReplicaSet {
+                    <p class="purpose">{ t("0 Pods each. Kept so that") }{ " " }<code>{ "rollout undo" }</code>{ " " }{ t("can return to them.") }</p>
+                } else {
+                    <p class="purpose">{ t("0 Pods each. Applying a template again returns to it.") }</p>
+                }
                 { for replica_sets.iter().map(button) }
             </div>
         </section>

@@ -36,7 +36,7 @@ const KEYS_INSIDE: [(&[&str], &str); 6] = [
 const PICTURE: [&str; 5] = [
     key("A Pod is drawn solid only when it is available."),
     key("A rollout keeps two limits: a minimum of available Pods, and a maximum of Pods in total. Hatching marks the forbidden side."),
-    key("Each ReplicaSet has its own colour, and is named after its image's version. A Pod's shape and fill show its state."),
+    key("Each version has its own colour, and is named after its image's tag. A Pod's shape and fill show its state."),
     key(
         "To the right of the playhead, the chart shows what will happen if you change nothing. This is computed, not guessed: the same seed gives the same run.",
     ),

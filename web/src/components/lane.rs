@@ -7,7 +7,7 @@ use crate::app::{Action, DisplayAction, StageChoices};
 use crate::browser::room::Room;
 use crate::words::{t, tf};
 use rollscope_figure::scale::Scale;
-use rollscope_playground::view::{PodState, ReplicaSetView, Subject, thousands};
+use rollscope_playground::view::{PodState, ReplicaSetView, SetKind, Subject, thousands};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -74,7 +74,8 @@ fn sum(rs: &ReplicaSetView) -> Html {
 
 fn lane_label(rs: &ReplicaSetView) -> String {
     match rs.name.as_str() {
-        "" => t("Pods without a ReplicaSet").to_string(),
+        "" => rs.kind.reword(t("Pods without a ReplicaSet")),
+        name if rs.kind == SetKind::ReplicationController => format!("{} {name}", rs.kind.name()),
         name => tf("ReplicaSet {}, revision {}", &[&name, &rs.revision]),
     }
 }
@@ -83,13 +84,14 @@ fn lane_label(rs: &ReplicaSetView) -> String {
 fn name(props: &LaneProps, has_pods: bool) -> Html {
     let rs = &props.replica_set;
     if rs.name.is_empty() {
-        return html! { <div class="name">{ t("No ReplicaSet") }</div> };
+        return html! { <div class="name">{ rs.kind.reword(t("No ReplicaSet")) }</div> };
     }
     let subject = Subject::ReplicaSet(format!("{}/{}", props.namespace, rs.name));
     let open = props.act.reform(move |_: MouseEvent| Action::Display(DisplayAction::OpenDetails(subject.clone())));
+    let title = if rs.kind == SetKind::ReplicaSet { tf("{}, revision {}", &[&rs.name, &rs.revision]) } else { lane_label(rs) };
     html! {
         <div class="name">
-            <button type="button" class="plain" onclick={open} title={tf("{}, revision {}", &[&rs.name, &rs.revision])}>
+            <button type="button" class="plain" onclick={open} {title}>
                 if rs.revision > 0 {
                     <span class={classes!("tag", (!has_pods).then_some("outlined"))}>{ super::why::name(&rs.tag, &rs.marked) }</span>{ " " }
                 }
@@ -113,6 +115,8 @@ fn line(props: &LaneProps) -> Html {
             <div class="id">{ name(props, false) }</div>
             if super::fit::is_live(rs) {
                 <span>{ tf("{} of {} desired Pods, {} available.", &[&thousands(rs.pods.len() as u32), &thousands(rs.desired), &thousands(count(PodState::Available))]) }</span>
+            } else if props.is_owned && rs.kind == SetKind::ReplicationController {
+                <span class="purpose">{ t("0 Pods. Applying its template again returns to it.") }</span>
             } else if props.is_owned {
                 <span class="purpose">{ t("0 Pods. Kept so that") }{ " " }<code>{ "rollout undo" }</code>{ " " }{ t("can return to it.") }</span>
             } else {

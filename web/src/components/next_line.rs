@@ -52,7 +52,7 @@ pub(crate) fn NextLine(props: &NextLineProps) -> Html {
     };
     let outage = deployment.floor.as_ref().filter(|floor| floor.crossed).map(|floor| floor.at.saturating_sub(deployment.available));
     let content = match props.progress {
-        _ if !note.is_empty() => html! { <p>{ note }</p> },
+        _ if !note.is_empty() => html! { <p>{ deployment.kind.reword(note) }</p> },
         _ if outage.is_some() => {
             let counts = [deployment.available, deployment.replicas, outage.unwrap_or_default()].map(thousands);
             let text = tf("{} of {} Pods are available, {} below the minimum.", &[&counts[0], &counts[1], &counts[2]]);

@@ -4,12 +4,23 @@ use crate::app::{Action, ManifestAction};
 use crate::check::OldVersion;
 use crate::words::{language, t, tf};
 use rollscope_api::hint::Hint;
+use rollscope_api::release::{Fact, Release};
 use yew::prelude::*;
 
 /// A lesson keeps its release, so it offers only the conversion.
 pub(super) fn offers(old: &OldVersion, is_lesson: bool, act: &Callback<Action>) -> Html {
-    let release = old.release.parse().unwrap_or_default();
+    let release: Release = old.release.parse().unwrap_or_default();
     let run = act.reform(move |_: MouseEvent| Action::Manifest(ManifestAction::RunAsItWas(release)));
+    if release.has(Fact::FirstDesign) {
+        return html! {
+            if !is_lesson {
+                <div class="manifest-note old-version" role="group" aria-label={t("The first design")}>
+                    <p>{ t("This is written for the first design of Deployments.") }</p>
+                    <button type="button" class="btn" onclick={run}>{ t("Run it in that design") }</button>
+                </div>
+            }
+        };
+    }
     let convert = act.reform(|_: MouseEvent| Action::Manifest(ManifestAction::Convert));
     html! {
         <div class="manifest-note old-version" role="group" aria-label={t("Old API version")}>

@@ -37,7 +37,7 @@ pub(crate) fn StageHead(props: &StageHeadProps) -> Html {
                 { release::chooser(props.snapshot.release, &props.act) }
             }
             <span class="spacer"></span>
-            { segments("grouping", t("Group Pods by"), Grouping::ALL.map(|grouping| (grouping, t(grouping.label()))), props.choices.grouping, &group) }
+            { segments("grouping", t("Group Pods by"), Grouping::ALL.map(|grouping| (grouping, deployment.kind.reword(t(grouping.label())))), props.choices.grouping, &group) }
         </div>
     }
 }

@@ -6,7 +6,7 @@ use super::node_rows::namespace;
 use crate::app::{Action, DisplayAction};
 use crate::browser::dom::input_value;
 use crate::words::{t, tf};
-use rollscope_playground::view::{DeploymentView, PodView, ReplicaSetView, Subject, thousands};
+use rollscope_playground::view::{DeploymentView, PodView, ReplicaSetView, SetKind, Subject, thousands};
 use yew::prelude::*;
 
 /// How many Pods have rows before the user asks for all.
@@ -27,11 +27,11 @@ pub(crate) fn Table(props: &TableProps) -> Html {
     let TableProps { deployment, clock, is_shown, .. } = props;
     let sets = &deployment.replica_sets;
     let total = |figure: fn(&ReplicaSetView) -> u32| thousands(sets.iter().map(figure).sum::<u32>());
-    let heads = ["ReplicaSet", t("Desired"), t("Current"), t("Ready"), t("Available"), t("Terminating")];
+    let heads = [deployment.kind.name(), t("Desired"), t("Current"), t("Ready"), t("Available"), t("Terminating")];
     html! {
         <div class={is_shown.then_some("stage-table-scroll")} tabindex={is_shown.then_some("0")} role={is_shown.then_some("group")} aria-label={is_shown.then(|| t("Tables"))}>
             <table class="stage-table">
-                <caption>{ tf("Pods by ReplicaSet at {}", &[clock]) }</caption>
+                <caption>{ deployment.kind.reword(tf("Pods by ReplicaSet at {}", &[clock])) }</caption>
                 <thead><tr>{ for heads.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for sets.iter().map(|rs| set_row(props, rs)) }</tbody>
                 <tfoot><tr>
@@ -49,7 +49,9 @@ pub(crate) fn Table(props: &TableProps) -> Html {
 
 fn set_row(props: &TableProps, rs: &ReplicaSetView) -> Html {
     let name = match rs.name.as_str() {
-        "" => t("Pods without a ReplicaSet").to_string(),
+        "" => rs.kind.reword(t("Pods without a ReplicaSet")),
+        name if rs.kind == SetKind::ReplicationController && rs.is_new => tf("{}, new", &[&name]),
+        name if rs.kind == SetKind::ReplicationController => name.to_string(),
         name if rs.is_new => tf("{}, revision {}, new", &[&name, &rs.revision]),
         name => tf("{}, revision {}", &[&name, &rs.revision]),
     };
@@ -99,7 +101,7 @@ fn PodTable(props: &TableProps) -> Html {
         let most_rows = most_rows.clone();
         Callback::from(move |_: MouseEvent| most_rows.set(usize::MAX))
     };
-    let heads = ["Pod", "ReplicaSet", t("State"), "STATUS", t("Node"), t("Restarts")];
+    let heads = ["Pod", props.deployment.kind.name(), t("State"), "STATUS", t("Node"), t("Restarts")];
     html! {
         <>
             <div class="find">

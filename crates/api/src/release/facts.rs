@@ -27,6 +27,10 @@ const fn only(release: Release) -> Releases {
     between(release, release)
 }
 
+const fn and_proposal(others: Releases) -> Releases {
+    Releases(only(Proposal).0 | others.0)
+}
+
 macro_rules! facts {
     ($($part:literal { $($name:ident, $releases:expr, $sentence:literal;)* })*) => {
         /// Something that some releases do and others do not.
@@ -63,12 +67,16 @@ macro_rules! facts {
 }
 
 facts! {
+    "The first design" {
+        FirstDesign, only(Proposal), "Deployments follow their first design: ReplicationControllers, no revisions, no deadline and no pause.";
+    }
+
     "Controllers" {
         ControllersAreStandIns, only(V1_15), "The controllers are those of 1.31, the oldest that Rollscope has.";
         ScalingEventsSayFromTo, since(V1_32), "Events of scaling say \"from 2 to 3\", not \"to 3 from 2\".";
         SizeAnnotationsAreChecked, since(V1_32), "Scaling during a rollout ignores size annotations of ReplicaSets that are out of range.";
         SidecarRestartsRankPods, since(V1_32), "Of two otherwise equal Pods, the one whose sidecars restarted more is deleted first.";
-        AvailableToTheSecond, since(V1_34), "A ready Pod counts as available exactly after minReadySeconds, not at a later look.";
+        AvailableToTheSecond, and_proposal(since(V1_34)), "A ready Pod counts as available exactly after minReadySeconds, not at a later look.";
         LongNamesAreCut, since(V1_34), "A very long Deployment name is cut in the names of its ReplicaSets, which are not refused.";
         TerminatingReplicas, since(V1_35), "Deployments and ReplicaSets count their terminating Pods in status.terminatingReplicas.";
         ReplicaSetsWaitForTheirCache, since(V1_36), "A ReplicaSet is not synced until its controller has seen its own last writes.";

@@ -45,7 +45,7 @@ const LONG_RUNNING: Rules = &[
     Set("activeDeadlineSeconds", &[Forbidden("activeDeadlineSeconds in ReplicaSet is not Supported")]),
 ];
 
-const STRATEGIES: &[(&str, Rules)] = &[
+pub(super) const STRATEGIES: &[(&str, Rules)] = &[
     ("Recreate", &[Set("rollingUpdate", &[Forbidden("may not be specified when strategy `type` is 'Recreate'")])]),
     (
         "RollingUpdate",

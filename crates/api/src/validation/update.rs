@@ -17,6 +17,9 @@ use crate::value::Value;
 ///
 /// `new` must have been processed by `prepare`. Like the server, may report an error in the metadata up to three times.
 pub fn object_in(release: Release, kind: &str, new: &Value, old: &Value) -> Option<Vec<FieldError>> {
+    if crate::first_design::has_its_type(new) {
+        return Some(super::first_design::validate(release, new, Some(old)));
+    }
     let rules: Rules = match kind {
         "Deployment" => &[UPDATED_OBJECT, DEPLOYMENT, SAME_SELECTOR],
         "ReplicaSet" => &[UPDATED_OBJECT, REPLICA_SET, SAME_SELECTOR],
@@ -93,7 +96,7 @@ pub fn next_generation(new: &Value, old: &Value) -> i64 {
     let (kind, _) = crate::decode::type_meta(new);
     let grows = match kind {
         "Deployment" => !same_spec(new, old) || !same_annotations(new, old),
-        "ReplicaSet" | "PodDisruptionBudget" => !same_spec(new, old),
+        "ReplicaSet" | "ReplicationController" | "PodDisruptionBudget" => !same_spec(new, old),
         _ => false,
     };
     generation + i64::from(grows)

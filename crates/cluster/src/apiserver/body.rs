@@ -118,7 +118,7 @@ fn complete(release: Release, resource: Resource, namespace: &str, mut value: Va
     if resource.info().namespaced && value.at_path(&["metadata", "namespace"]).is_none() {
         value.entry("metadata").set("namespace", Value::from(namespace));
     }
-    match resource {
+    match resource.stored() {
         Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::Services => defaults::apply(&mut value),
         Resource::HorizontalPodAutoscalers => {
             // An empty list of policies gets no default, and is an error.
@@ -132,7 +132,7 @@ fn complete(release: Release, resource: Resource, namespace: &str, mut value: Va
     if !release.has(Fact::ValuesAsJson) {
         validation::restore_notation(&mut written, sent);
     }
-    if matches!(resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::HorizontalPodAutoscalers) {
+    if matches!(resource.stored(), Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::HorizontalPodAutoscalers) {
         disabled_fields::drop_in(release, &mut value);
         disabled_fields::drop_in(release, &mut written);
     }

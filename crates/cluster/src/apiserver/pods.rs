@@ -107,6 +107,7 @@ pub(crate) fn admit_pod(server: &mut ApiServer, mut pod: Pod) -> Result<Pod, Api
     }
     let prepared = server.pod_specs.prepare(server.release, &pod, limits);
     pod.spec = prepared.spec.clone();
+    pod.metadata.is_first_design = server.release().has(Fact::FirstDesign);
     if pod.metadata.name.is_empty() {
         pod.metadata.name = generate_name(&pod.metadata.generate_name, server.pods_named);
         server.pods_named += 1;

@@ -8,12 +8,13 @@ use super::request::Served;
 use super::write::{self, Target, Update};
 use crate::object::{Object, Resource};
 use rollscope_api::errors::{ApiError, FieldError};
+use rollscope_api::first_design::label_selector;
 use rollscope_api::labels::label_selector_as_selector;
 use rollscope_api::value::{Map, Value};
 
 /// Fails with NotFound. Models `ScaleREST.Get`.
 pub(crate) fn get(server: &ApiServer, target: Target<'_>) -> Result<Value, ApiError> {
-    if !matches!(target.resource, Resource::Deployments | Resource::ReplicaSets) {
+    if !matches!(target.resource.stored(), Resource::Deployments | Resource::ReplicaSets) {
         return Err(ApiError::not_found(&target.group_resource(), target.name));
     }
     let found = server.store().get(target.resource, &target.key()).map(Object::to_value);
@@ -23,7 +24,7 @@ pub(crate) fn get(server: &ApiServer, target: Target<'_>) -> Result<Value, ApiEr
 
 /// Models `scaleFromDeployment` and `scaleFromReplicaSet`.
 fn from_parent(parent: &Value) -> Result<Value, ApiError> {
-    let selector = label_selector_as_selector(parent.at_path(&["spec", "selector"])).map_err(ApiError::bad_request)?;
+    let selector = label_selector_as_selector(label_selector(parent).as_ref()).map_err(ApiError::bad_request)?;
     let mut metadata = Map::new();
     for key in ["name", "namespace", "uid", "resourceVersion", "creationTimestamp"] {
         if let Some(value) = parent.at_path(&["metadata", key]) {

@@ -64,22 +64,22 @@ impl Store {
     }
 
     pub fn get(&self, resource: Resource, key: &str) -> Option<&Object> {
-        self.tables[resource as usize].get(key)
+        self.tables[resource.stored() as usize].get(key)
     }
 
     /// Lists objects in order of namespace and name.
     pub fn list(&self, resource: Resource) -> impl Iterator<Item = &Object> {
-        self.tables[resource as usize].values()
+        self.tables[resource.stored() as usize].values()
     }
 
     pub fn count(&self, resource: Resource) -> usize {
-        self.tables[resource as usize].len()
+        self.tables[resource.stored() as usize].len()
     }
 
     /// Lists objects of one namespace in order of name.
     pub fn list_in(&self, resource: Resource, namespace: &str) -> impl Iterator<Item = &Object> + Clone {
         let prefix = Key::from(namespace) + "/";
-        self.tables[resource as usize]
+        self.tables[resource.stored() as usize]
             .range(prefix.clone()..)
             .take_while(move |(key, _)| key.starts_with(prefix.as_str()))
             .map(|(_, object)| object)
@@ -145,6 +145,7 @@ impl Store {
     /// Assigns the UID and key of a new object and the resource version of every object written. The `old` object of a deletion has
     /// the version of the deletion, as in watches.
     pub(super) fn commit(&mut self, resource: Resource, key: Key, new: Option<Object>) -> Change {
+        let resource = resource.stored();
         let table = &mut self.tables[resource as usize];
         self.resource_version += 1;
         let Some(mut new) = new else {

@@ -81,7 +81,10 @@ pub(crate) fn create(server: &mut ApiServer, resource: Resource, namespace: &str
     metadata.deletion_timestamp = None;
     metadata.deletion_grace_period_seconds = None;
     metadata.uid = Uid::default();
-    metadata.generation = i64::from(counts_generations(resource, server.release()));
+    metadata.generation = i64::from(counts_generations(resource.stored(), server.release()));
+    if resource != resource.stored() {
+        (metadata.is_first_design, metadata.owner_references) = (true, Default::default());
+    }
     admission::admit_creation(server.store(), resource, &metadata.namespace)?;
     let generated = metadata.name.is_empty() && !metadata.generate_name.is_empty();
     if generated {
@@ -171,7 +174,7 @@ fn generate_name(server: &ApiServer, resource: Resource, metadata: &ObjectMeta) 
 
 /// Converts a tree to the object that is stored. Keeps the old status, which clients cannot write here.
 fn to_object(resource: Resource, value: &Value, metadata: ObjectMeta, old: Option<&Object>) -> Result<Object, ApiError> {
-    Ok(match (resource, old) {
+    Ok(match (resource.stored(), old) {
         (Resource::Deployments, old) => {
             let status = old.and_then(|old| if let Object::Deployment(old) = old { Some(old.status.clone()) } else { None });
             let new = Deployment::from_value(value);
@@ -210,7 +213,7 @@ fn stored_value(resource: Resource, value: &Value, old: Option<&Object>) -> Valu
 
 /// Replaces an object by a decoded one. Models `Store.Update`.
 pub(super) fn update(server: &mut ApiServer, target: Target<'_>, sent: Body, how: Update) -> Result<Served, ApiError> {
-    let (resource, release) = (target.resource, server.release());
+    let (resource, release) = (target.resource.served_in(server.release()), server.release());
     let missing = || ApiError::not_found(&target.group_resource(), target.name);
     let old = server.store().get(resource, &target.key()).cloned().ok_or_else(missing)?;
     let Body { value, mut written } = with_addresses(server, resource, sent, Some(&old))?;
@@ -318,6 +321,9 @@ fn keep_system_fields(new: &mut ObjectMeta, old: &ObjectMeta) {
     new.generation = old.generation;
     new.stored_key = old.stored_key.clone();
     new.idle_scalings = old.idle_scalings;
+    if old.is_first_design {
+        (new.is_first_design, new.owner_references) = (true, old.owner_references.clone());
+    }
     (new.creation_timestamp, new.creation_nanos) = (old.creation_timestamp, old.creation_nanos);
     new.deletion_timestamp = old.deletion_timestamp;
     new.deletion_grace_period_seconds = old.deletion_grace_period_seconds;

@@ -191,12 +191,15 @@ fn is_part_of_rollout(change: &&Change) -> bool {
     matches!(change.resource, Resource::Deployments | Resource::ReplicaSets | Resource::Pods | Resource::HorizontalPodAutoscalers)
 }
 
-/// Returns whether an object was created or deleted, or its spec changed.
+/// Returns whether an object was created or deleted, or its spec changed. The first design also acts by labelling Pods.
 fn is_action(change: &Change) -> bool {
     match (&change.old, &change.new) {
         (Some(Object::Deployment(old)), Some(Object::Deployment(new))) => old.spec != new.spec,
         (Some(Object::ReplicaSet(old)), Some(Object::ReplicaSet(new))) => old.spec != new.spec,
-        (Some(Object::Pod(old)), Some(Object::Pod(new))) => old.metadata.deletion_timestamp != new.metadata.deletion_timestamp,
+        (Some(Object::Pod(old)), Some(Object::Pod(new))) => {
+            let is_labelled = new.metadata.is_first_design && old.metadata.labels != new.metadata.labels;
+            is_labelled || old.metadata.deletion_timestamp != new.metadata.deletion_timestamp
+        }
         _ => true,
     }
 }

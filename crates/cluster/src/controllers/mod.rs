@@ -16,6 +16,7 @@ pub mod caches;
 pub mod deployment;
 pub(crate) mod disruption;
 pub(crate) mod endpoint_slices;
+pub mod first_design;
 pub(crate) mod garbage_collector;
 pub mod gate_keeper;
 pub mod nodes;
@@ -30,6 +31,7 @@ pub use process::Process;
 pub use sync_error::SyncError;
 
 use crate::object::Resource;
+use rollscope_api::first_design::REPLICATION_CONTROLLER;
 
 /// A controller that syncs the keys in its work queue one by one. Within an instant, they run in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,8 +45,9 @@ impl Controller {
         [Controller::Deployment, Controller::ReplicaSet].into_iter()
     }
 
-    /// Returns the controller that is named after this kind. Ignores case.
+    /// Returns the controller that is named after this kind. Ignores case. One controller serves ReplicaSets and ReplicationControllers.
     pub fn of_kind(kind: &str) -> Option<Controller> {
+        let kind = if kind.eq_ignore_ascii_case(REPLICATION_CONTROLLER) { Controller::ReplicaSet.kind() } else { kind };
         Controller::all().find(|controller| controller.kind().eq_ignore_ascii_case(kind))
     }
 

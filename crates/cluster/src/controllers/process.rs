@@ -6,13 +6,13 @@ use super::caches::Caches;
 use super::replica_set::ReplicaSetController;
 use super::replica_set::decision::Victim;
 use super::workqueue::WorkQueue;
-use super::{Controller, deployment};
+use super::{Controller, deployment, first_design};
 use crate::apiserver::ApiServer;
 use crate::apiserver::clients::{Connection, DeploymentClient, ReplicaSetClient, Session};
 use crate::apiserver::store::{Change, Key, Store};
 use crate::time::SimTime;
 use crate::trace::{Decision, Rule};
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::replica_set::ReplicaSet;
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -37,6 +37,8 @@ pub struct Process {
 #[derive(Clone, Debug)]
 enum State {
     Deployment,
+    /// Takes the place of the Deployment controller.
+    FirstDesign,
     ReplicaSet(ReplicaSetController),
 }
 
@@ -55,6 +57,7 @@ impl Process {
 
     pub(crate) fn new(controller: Controller, release: Release) -> Process {
         let state = match controller {
+            Controller::Deployment if release.has(Fact::FirstDesign) => State::FirstDesign,
             Controller::Deployment => State::Deployment,
             Controller::ReplicaSet => State::ReplicaSet(ReplicaSetController::new(release)),
         };
@@ -64,7 +67,7 @@ impl Process {
 
     pub(crate) fn name(&self) -> Controller {
         match self.state {
-            State::Deployment => Controller::Deployment,
+            State::Deployment | State::FirstDesign => Controller::Deployment,
             State::ReplicaSet(_) => Controller::ReplicaSet,
         }
     }
@@ -79,6 +82,7 @@ impl Process {
         let (caches, queue, connection) = (&self.caches, &mut self.queue, Connection::new(server, &mut self.session, after_write));
         let decisions = match &mut self.state {
             State::Deployment => about(&key, Rule::Deployment, deployment::sync(&key, caches, queue, DeploymentClient(connection))),
+            State::FirstDesign => first_design::sync(&key, caches, queue, DeploymentClient(connection)),
             State::ReplicaSet(controller) => {
                 about(&key, Rule::ReplicaSet, controller.sync(&key, caches, queue, ReplicaSetClient(connection)))
             }
@@ -147,6 +151,7 @@ impl Process {
     fn handle(&mut self, change: &Change, now: SimTime) {
         match &mut self.state {
             State::Deployment => deployment::on_change(self.release, change, &self.caches, &mut self.queue),
+            State::FirstDesign => first_design::on_change(change, &self.caches, &mut self.queue),
             State::ReplicaSet(controller) => controller.on_change(change, &self.caches, &mut self.queue, now),
         }
     }

@@ -4,10 +4,10 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::flags::{Call, Flag, FlagType, flag};
 use crate::outcome::Outcome;
-use crate::resources::ALL;
+use crate::resources::all_in;
 use crate::tabwriter::TabWriter;
 use rollscope_api::release::Fact;
-use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
+use rollscope_cluster::object::{Resource, ResourceInfo, resources_of};
 
 pub(crate) const FLAGS: &[Flag] = &[
     flag("api-group", FlagType::Text),
@@ -34,7 +34,7 @@ pub(crate) fn api_resources(context: &mut Context<'_>, call: &Call) -> Result<Ou
             && call.list("verbs").iter().all(|verb| verbs_of(info).split(',').any(|known| known == verb))
             && (!call.has("namespaced") || info.namespaced == call.bool("namespaced"))
     };
-    let mut infos: Vec<&ResourceInfo> = std::iter::once(&BINDINGS).chain(&RESOURCES).filter(is_shown).collect();
+    let mut infos: Vec<&ResourceInfo> = std::iter::once(&BINDINGS).chain(resources_of(call.release)).filter(is_shown).collect();
     match sort_by {
         "name" => infos.sort_by_key(|info| info.plural),
         "kind" => infos.sort_by_key(|info| info.kind),
@@ -58,7 +58,7 @@ pub(crate) fn api_resources(context: &mut Context<'_>, call: &Call) -> Result<Ou
         let (short, version) = (info.short_names.join(","), info.api_version());
         lines.push_str(&format!("{}\t{short}\t{version}\t{}\t{}", info.plural, info.namespaced, info.kind));
         if wide {
-            let category = if ALL.split(',').any(|plural| plural == info.plural) { "all" } else { "" };
+            let category = if all_in(call.release).split(',').any(|plural| plural == info.plural) { "all" } else { "" };
             lines.push_str(&format!("\t{}\t{category}", verbs_of(info)));
         }
         lines.push('\n');
@@ -98,7 +98,7 @@ pub(crate) fn api_versions(context: &mut Context<'_>, call: &Call) -> Result<Out
     if !call.args.is_empty() {
         return Err(call.usage_error(&format!("unexpected arguments: [{}]", call.args.join(" "))));
     }
-    let served = RESOURCES.iter().filter(|info| info.resource != Resource::Leases || has_leases(context));
+    let served = resources_of(call.release).filter(|info| info.resource != Resource::Leases || has_leases(context));
     let mut versions: Vec<String> = served.map(ResourceInfo::api_version).collect();
     versions.push("autoscaling/v1".into());
     versions.extend(rollscope_api::beta::VERSIONS.into_iter().filter(|_| call.release.has(Fact::BetaApis)).map(String::from));

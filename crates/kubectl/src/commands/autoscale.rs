@@ -69,7 +69,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
 
 fn create(context: &mut Context<'_>, call: &Call, info: &Info, metrics: &[Value], dry_run: DryRun) -> Result<(), CommandError> {
     let target_resource = info.resource.info();
-    if !matches!(info.resource, Resource::Deployments | Resource::ReplicaSets) {
+    if !matches!(info.resource.stored(), Resource::Deployments | Resource::ReplicaSets) {
         return Err(CommandError::new(format!(
             "cannot autoscale a {}: the server could not find the requested resource",
             target_resource.kind

@@ -7,7 +7,7 @@ use crate::fields::{namespace, text};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::{Outcome, WaitingCommand};
 use crate::output::{Printer, print_object};
-use crate::resources::mapping_for;
+use crate::resources::mapping_in;
 use crate::selectors::read_list;
 use crate::tabwriter::TabWriter;
 use rollscope_api::value::Value;
@@ -43,7 +43,7 @@ impl EventFilter {
                     .split_once('/')
                     .filter(|(_, name)| !name.contains('/'))
                     .ok_or_else(|| CommandError::new("--for must be in resource/name form"))?;
-                Some((mapping_for(resource).map_err(CommandError::verbatim)?, name.to_string()))
+                Some((mapping_in(call.release, resource).map_err(CommandError::verbatim)?.0, name.to_string()))
             }
         };
         let types = call.list("types").to_vec();

@@ -92,7 +92,7 @@ fn service_for(call: &Call, info: &Info) -> Result<Value, CommandError> {
 /// Returns the number and the protocol of each port that an object has. Fails for kinds without Pods.
 fn declared_ports(info: &Info) -> Result<Vec<(i64, &str)>, CommandError> {
     let spec = at(&info.object, &["spec"]);
-    let (holders, key) = match info.resource {
+    let (holders, key) = match info.resource.stored() {
         Resource::Services => (std::slice::from_ref(spec), "port"),
         Resource::Pods => (spec.list("containers"), "containerPort"),
         Resource::Deployments | Resource::ReplicaSets => (items(spec, &["template", "spec", "containers"]), "containerPort"),
@@ -107,6 +107,7 @@ fn selector_of(info: &Info) -> Result<Value, String> {
     let (labels, if_empty) = match info.resource {
         Resource::Pods => (at(&info.object, &["metadata", "labels"]), "the pod has no labels and cannot be exposed".to_string()),
         Resource::Services => (selector, "the service has no pod selector set".to_string()),
+        Resource::FirstDeployments | Resource::ReplicationControllers => (selector, String::new()),
         owner => (at(selector, &["matchLabels"]), format!("invalid {}: no selectors, therefore cannot be exposed", owner.info().singular)),
     };
     if labels.as_map().is_none_or(|labels| labels.is_empty()) {

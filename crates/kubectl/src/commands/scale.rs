@@ -134,7 +134,7 @@ impl ScaleWait {
 /// Patches the subresource `scale`. With `--current-replicas` or `--resource-version`, reads and updates it instead. Models
 /// `genericScaler.ScaleSimple`.
 fn scale(context: &mut Context<'_>, call: &Call, info: &Info, replicas: i64, dry_run: bool) -> Result<(), CommandError> {
-    if !matches!(info.resource, Resource::Deployments | Resource::ReplicaSets) {
+    if !matches!(info.resource.stored(), Resource::Deployments | Resource::ReplicaSets) {
         return Err(CommandError::path_not_served());
     }
     let (current_replicas, version) = (call.int_or("current-replicas", -1), call.text("resource-version"));

@@ -5,6 +5,7 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields::{items, number, plain, text};
 use crate::find::{self, Found, Query};
+use crate::first_design::Missing;
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::jsonpath::JsonPath;
 use crate::outcome::{Outcome, WaitingCommand};
@@ -171,7 +172,7 @@ impl ConditionWait {
         }
         let Some((resource, namespace, name, condition)) = self.queue.front().cloned() else { return self.start_next(context) };
         let watched = key(&namespace, &name);
-        for change in changes.iter().filter(|change| change.resource == resource && *change.key() == watched) {
+        for change in changes.iter().filter(|change| change.resource == resource.stored() && *change.key() == watched) {
             match (&change.new, &condition) {
                 (None, Condition::Delete) => self.met = self.met.or(change.old.as_ref().map(|object| Ok(object.to_value()))),
                 (None, _) => {}
@@ -208,6 +209,10 @@ impl ConditionWait {
         }
         if infos.is_empty() && errors.is_empty() && !for_delete {
             return Err(CommandError::new("no matching resources found"));
+        }
+        let asks_for_condition = self.conditions.iter().any(|condition| matches!(condition, Condition::Status { .. }));
+        if asks_for_condition && infos.iter().any(|info| info.resource != info.resource.stored()) {
+            return Err(Missing::Conditions.error());
         }
         self.errors = errors;
         for info in infos {

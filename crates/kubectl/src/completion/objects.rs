@@ -4,7 +4,8 @@ use super::Typed;
 use crate::fields::{items, text};
 use crate::record::CHANGE_CAUSE;
 use crate::replica_sets::REVISION;
-use crate::resources::mapping_for;
+use crate::resources::mapping_in;
+use rollscope_api::release::Release;
 use rollscope_api::value::Value;
 use rollscope_cluster::apiserver::store::key;
 use rollscope_cluster::cluster::Cluster;
@@ -49,7 +50,16 @@ impl<'a> Objects<'a> {
         }
         let Some(first) = self.typed.args.first() else { return Vec::new() };
         let first = first.split('/').next().unwrap_or_default();
-        first.split(',').filter_map(|name| mapping_for(name).ok()).collect()
+        first.split(',').filter_map(|name| self.resource(name)).collect()
+    }
+
+    pub(super) fn release(&self) -> Release {
+        self.cluster.release()
+    }
+
+    /// Returns the resource in whose table the objects of a type are.
+    pub(super) fn resource(&self, name: &str) -> Option<Resource> {
+        Some(mapping_in(self.release(), name).ok()?.0.stored())
     }
 
     /// Returns the type and the name of the object that the arguments name.
@@ -60,7 +70,7 @@ impl<'a> Objects<'a> {
             None if self.path == "logs" => ("pods", first.as_str()),
             None => (first.as_str(), self.typed.args.get(1)?.as_str()),
         };
-        Some((mapping_for(resource).ok()?, name.to_string()))
+        Some((self.resource(resource)?, name.to_string()))
     }
 
     fn object(&self) -> Option<Value> {

@@ -4,7 +4,7 @@ use super::Options;
 use super::objects::Objects;
 use crate::flag_notes;
 use crate::selectors::selectable_fields;
-use rollscope_cluster::object::{RESOURCES, Resource, ResourceInfo};
+use rollscope_cluster::object::{Resource, ResourceInfo, resources_of};
 
 /// The kind of arguments that a command takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,17 +80,17 @@ pub(super) fn add_args(objects: &Objects<'_>, options: &mut Options<'_>) {
 fn add_types(objects: &Objects<'_>, args: Args, options: &mut Options<'_>) {
     let partial = options.partial;
     let is_possible = |info: &&ResourceInfo| match args {
-        Args::Only(resources) => resources.contains(&info.resource),
+        Args::Only(resources) => resources.contains(&info.resource.stored()),
         _ => true,
     };
     if let Some((type_name, _)) = partial.split_once('/') {
-        if let Ok(resource) = crate::resources::mapping_for(type_name) {
+        if let Some(resource) = objects.resource(type_name) {
             add_types_with_names(objects, type_name, resource, options);
         }
         return;
     }
-    let mut infos: Vec<&ResourceInfo> = RESOURCES.iter().filter(is_possible).collect();
-    let rank = |info: &ResourceInfo| MOST_USED.iter().position(|resource| *resource == info.resource).unwrap_or(MOST_USED.len());
+    let mut infos: Vec<&ResourceInfo> = resources_of(objects.release()).filter(is_possible).collect();
+    let rank = |info: &ResourceInfo| MOST_USED.iter().position(|resource| *resource == info.resource.stored()).unwrap_or(MOST_USED.len());
     infos.sort_by_key(|info| rank(info));
     let (earlier, last) = partial.rfind(',').map_or(("", partial), |at| partial.split_at(at + 1));
     for info in &infos {
@@ -196,7 +196,7 @@ pub(super) fn add_flag_values(objects: &Objects<'_>, name: &str, prefix: &str, v
                 Resource::HorizontalPodAutoscalers,
                 Resource::PodDisruptionBudgets,
             ] {
-                let type_name = resource.info().singular;
+                let type_name = resource.served_in(objects.release()).info().singular;
                 objects.list(resource).for_each(|object| add(&format!("{type_name}/{}", object.metadata().name), ""));
             }
         }

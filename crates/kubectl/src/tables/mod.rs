@@ -6,6 +6,7 @@
 
 mod autoscaler;
 mod exact;
+mod first_design;
 mod pod_columns;
 mod printer;
 mod referenced;
@@ -53,6 +54,8 @@ pub(crate) fn columns(release: Release, resource: Resource) -> &'static [Column]
         Resource::Deployments if release.has(Fact::OldKubectlWords) => workloads::OLD_DEPLOYMENT_COLUMNS,
         Resource::Deployments => workloads::DEPLOYMENT_COLUMNS,
         Resource::ReplicaSets => workloads::REPLICA_SET_COLUMNS,
+        Resource::FirstDeployments => first_design::DEPLOYMENT_COLUMNS,
+        Resource::ReplicationControllers => first_design::CONTROLLER_COLUMNS,
         Resource::Pods => workloads::POD_COLUMNS,
         Resource::Nodes => stored::NODE_COLUMNS,
         Resource::Events => stored::EVENT_COLUMNS,
@@ -79,6 +82,8 @@ pub(crate) fn row(release: Release, resource: Resource, object: &Value, now: Sim
     match resource {
         Resource::Deployments => workloads::deployment(release, object, now),
         Resource::ReplicaSets => workloads::replica_set(object, now),
+        Resource::FirstDeployments => first_design::row(object, &["replicas", "updatedReplicas"], now),
+        Resource::ReplicationControllers => first_design::row(object, &["replicas"], now),
         Resource::Pods => workloads::pod(object, now),
         Resource::Nodes => stored::node(release, object, now),
         Resource::Events => stored::event(object, now),

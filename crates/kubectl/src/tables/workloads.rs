@@ -79,7 +79,7 @@ pub(super) fn replica_set(object: &Value, now: SimTime) -> Vec<String> {
 }
 
 /// Models `layoutContainerCells`.
-fn container_cells(object: &Value) -> (String, String) {
+pub(super) fn container_cells(object: &Value) -> (String, String) {
     let containers = items(object, &["spec", "template", "spec", "containers"]);
     let join = |key: &str| containers.iter().map(|container| text(container, &[key])).collect::<Vec<_>>().join(",");
     (join("name"), join("image"))

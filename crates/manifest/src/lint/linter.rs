@@ -13,8 +13,9 @@ use rollscope_api::hint::Hint;
 use rollscope_api::release::Release;
 use rollscope_api::value::{Data, Position, Value};
 use rollscope_api::yaml::{self, Document, SyntaxError};
-use rollscope_api::{client_validation, defaults, names, validation};
+use rollscope_api::{client_validation, defaults, first_design, names, validation};
 use rollscope_cluster::object::Resource;
+use rollscope_kubectl::first_design::kind_hint;
 use rollscope_kubectl::kinds;
 use rollscope_kubectl::not_modelled::{self, NotModelled};
 use rollscope_words::{Language, key};
@@ -56,8 +57,9 @@ impl Linter {
     }
 
     fn store(&mut self, object: &Value) -> Result<(), String> {
-        let Some(resource) = Resource::of_kind(kinds::canonical_kind_in(self.release, object)) else { return Ok(()) };
         let mut object = object.clone();
+        first_design::adapt(self.release, &mut object).map_err(|unsupported| unsupported.message)?;
+        let Some(resource) = kinds::resource_in(self.release, &object) else { return Ok(()) };
         decode::drop_null_members(&mut object);
         self.server.store(resource, &object).map_err(|error| error.message)
     }
@@ -140,8 +142,16 @@ impl Linter {
         if objects.is_empty() {
             self.refuse(Stage::Kubectl, "no objects passed to apply".to_string(), value.at, None);
         }
-        objects.iter().for_each(|object| self.check_object(object, is_list(value)));
+        objects.iter().for_each(|object| self.adapt_and_check(object.clone(), is_list(value)));
         true
+    }
+
+    fn adapt_and_check(&mut self, mut object: Value, is_in_list: bool) {
+        match first_design::adapt(self.release, &mut object) {
+            Ok(changes) => changes.iter().for_each(|change| self.add(Severity::Warning, change.message.to_string(), change.at, None)),
+            Err(unsupported) => return self.refuse_unread(unsupported.message, unsupported.at, Some(unsupported.hint)),
+        }
+        self.check_object(&object, is_in_list);
     }
 
     fn check_object(&mut self, object: &Value, is_in_list: bool) {
@@ -153,7 +163,7 @@ impl Linter {
             let hint = hints::wrong_type(&error.message);
             return self.refuse_unread(format!("unable to decode \"STDIN\": {}", error.message), error.position, hint);
         }
-        let Some(resource) = Resource::of_kind(kinds::canonical_kind_in(self.release, object)) else { return self.refuse_kind(object) };
+        let Some(resource) = kinds::resource_in(self.release, object) else { return self.refuse_kind(object) };
         if let Some(at) = live::first_live_field(object) {
             let message = key("this was read from a live cluster: the server sets these fields itself").to_string();
             self.add(Severity::Note, message, at, Some(Hint::new("strip what the server sets", &[])));
@@ -193,7 +203,7 @@ impl Linter {
         let (kind, api_version) = type_meta(object);
         let message = format!("no matches for kind {} in version {}", quote(kind), quote(api_version));
         let at = object.get("kind").map_or(object.at, |kind| kind.at);
-        self.refuse_unread(message, at, kinds::hint(api_version, kind));
+        self.refuse_unread(message, at, kind_hint(self.release, object).or_else(|| kinds::hint(api_version, kind)));
     }
 
     /// Adds the API server's errors and warnings about an object, or only validation errors if kubectl does not send it.

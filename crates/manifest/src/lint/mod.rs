@@ -24,6 +24,7 @@ pub(crate) use live::SERVER_FIELDS;
 pub use live::{is_live, strip_live};
 pub use objects::{
     Defaulted, default_objects, default_objects_in, dump_template, dump_template_in, hash_template, hash_template_in, without_defaults,
+    without_defaults_in,
 };
 pub use old_versions::{Conversion, OldManifest, convert_to_apps_v1, find_old_manifest};
 pub use report::{Finding, LintReport, Severity, Stage, UpdateOutcome};

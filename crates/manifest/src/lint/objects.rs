@@ -5,7 +5,7 @@
 use super::objects_of;
 use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
-use rollscope_api::{decode, defaults, disabled_fields, pod_template_hash, schema, warnings, yaml};
+use rollscope_api::{decode, defaults, disabled_fields, first_design, pod_template_hash, schema, warnings, yaml};
 use rollscope_cluster::object::Resource;
 use rollscope_kubectl::{kinds, not_modelled};
 use std::collections::BTreeSet;
@@ -28,7 +28,7 @@ pub fn default_objects(text: &str) -> Result<Vec<Defaulted>, String> {
 
 /// Like [`default_objects`], for a release other than 1.36.
 pub fn default_objects_in(release: Release, text: &str) -> Result<Vec<Defaulted>, String> {
-    let objects = objects(release, text, &has_defaults)?;
+    let objects = objects(release, text, &|object| has_defaults(release, object))?;
     if objects.is_empty() {
         return Err("no objects in it".to_string());
     }
@@ -37,15 +37,29 @@ pub fn default_objects_in(release: Release, text: &str) -> Result<Vec<Defaulted>
 
 /// Returns the kinds in a text whose defaults are not known here.
 pub fn without_defaults(text: &str) -> BTreeSet<String> {
+    without_defaults_in(Release::default(), text)
+}
+
+/// Like [`without_defaults`], for a release other than 1.36.
+pub fn without_defaults_in(release: Release, text: &str) -> BTreeSet<String> {
     let documents: Vec<Value> = yaml::parse_documents(text).into_iter().flatten().map(|document| document.value).collect();
-    documents.iter().flat_map(objects_of).filter(|object| !has_defaults(object)).map(|object| object.text("kind").to_string()).collect()
+    documents
+        .iter()
+        .flat_map(objects_of)
+        .filter(|object| !has_defaults(release, object))
+        .map(|object| object.text("kind").to_string())
+        .collect()
 }
 
 /// Also true for a misspelt kind or version, so that it is reported.
-fn has_defaults(object: &Value) -> bool {
-    let (kind, api_version) = decode::type_meta(object);
+fn has_defaults(release: Release, object: &Value) -> bool {
     let is_known = not_modelled::kind_left_out(object).is_some() || Resource::of_kind(kinds::canonical_kind(object)).is_some();
-    schema::root(api_version, kind).is_some() || !is_known
+    has_schema(release, object) || !is_known
+}
+
+fn has_schema(release: Release, object: &Value) -> bool {
+    let (kind, api_version) = decode::type_meta(object);
+    schema::root(api_version, kind).is_some() && (release.has(Fact::FirstDesign) || !first_design::has_its_type(object))
 }
 
 /// Returns the label `pod-template-hash` for the first Pod template in a text.
@@ -67,7 +81,7 @@ pub fn dump_template_in(release: Release, text: &str) -> Result<String, String> 
 }
 
 fn template(release: Release, text: &str) -> Result<Value, String> {
-    let has_template = |object: &Value| has_defaults(object) && object.at_path(&["spec", "template"]).is_some();
+    let has_template = |object: &Value| has_defaults(release, object) && object.at_path(&["spec", "template"]).is_some();
     let found = objects(release, text, &has_template)?.into_iter().find_map(|object| object.at_path(&["spec", "template"]).cloned());
     found.ok_or_else(|| "no object in it has a template".to_string())
 }
@@ -83,10 +97,11 @@ fn objects(release: Release, text: &str, is_wanted: &dyn Fn(&Value) -> bool) -> 
 
 fn decode_and_default(release: Release, value: &Value) -> Result<Value, String> {
     let (kind, api_version) = decode::type_meta(value);
-    if schema::root(api_version, kind).is_none() {
+    if !has_schema(release, value) {
         return Err(format!("there is no defaulting of kind {kind:?} in version {api_version:?} here"));
     }
     let mut value = value.clone();
+    first_design::adapt(release, &mut value).map_err(|unsupported| unsupported.message)?;
     decode::drop_null_members(&mut value);
     let decoded = decode::decode_in(release, &value).map_err(|error| error.message)?;
     if let Some(message) = decoded.strict_message() {

@@ -3,6 +3,7 @@
 use super::cut::{Member, without};
 use super::live::documents;
 use super::{is_list, objects_of};
+use rollscope_api::first_design::{self, is_written_for_it};
 use rollscope_api::hint::Hint;
 use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::{Data, Position, Value};
@@ -26,13 +27,16 @@ pub struct Conversion {
     pub changes: Vec<(String, Hint)>,
 }
 
-/// Returns `None` unless the text has a Deployment or ReplicaSet in a beta version that the release does not serve.
+/// Returns `None` unless the text is written for the first design or in a beta version, and the release cannot run it.
 pub fn find_old_manifest(release: Release, text: &str) -> Option<OldManifest> {
-    // Avoid parsing most manifests.
-    if release.has(Fact::BetaApis) || !text.contains("v1beta") {
-        return None;
+    let documents = documents(text).filter(|_| !release.has(Fact::FirstDesign))?;
+    let objects = || documents.iter().flat_map(objects_of);
+    // A ReplicationController beside a later Deployment is only left out.
+    let is_later = |object: &Value| object.text("kind") == "Deployment" && !is_written_for_it(object);
+    if objects().any(is_written_for_it) && !objects().any(is_later) {
+        return Some(OldManifest { api_version: first_design::API_VERSION, release: Release::Proposal });
     }
-    let api_version = documents(text)?.iter().flat_map(objects_of).find_map(beta::version_of)?;
+    let api_version = objects().find_map(beta::version_of).filter(|_| !release.has(Fact::BetaApis))?;
     Some(OldManifest { api_version, release: Release::V1_15 })
 }
 

@@ -3,7 +3,7 @@
 use super::Bound;
 use crate::format::thousands;
 use rollscope_api::deployment::{DeploymentSpec, DeploymentStrategy};
-use rollscope_cluster::controllers::deployment::bounds::surge_and_unavailable;
+use rollscope_cluster::controllers::deployment::bounds::surge_and_unavailable_of;
 use rollscope_words::Language;
 use std::cmp::Ordering;
 
@@ -28,16 +28,18 @@ struct Limit {
     resolved: u32,
     /// Replicas minus maxUnavailable, or plus maxSurge.
     at: u32,
+    rounds_up: bool,
 }
 
 /// Returns the floor and the ceiling. `None` for Recreate, which has neither.
 pub(super) fn bounds(spec: &DeploymentSpec, counts: Counts, language: Language) -> Option<(Bound, Bound)> {
     let DeploymentStrategy::RollingUpdate { max_unavailable, max_surge } = &spec.strategy else { return None };
     let replicas = spec.replicas.max(0) as u32;
-    let (surge, unavailable) = surge_and_unavailable(max_surge, max_unavailable, spec.replicas);
+    let (surge, unavailable) = surge_and_unavailable_of(spec)?;
     let (floor, ceiling) = (replicas.saturating_sub(unavailable), replicas.saturating_add(surge));
-    let floor = Limit { replicas, written: max_unavailable.to_string(), resolved: unavailable, at: floor };
-    let ceiling = Limit { replicas, written: max_surge.to_string(), resolved: surge, at: ceiling };
+    let floor =
+        Limit { replicas, written: max_unavailable.to_string(), resolved: unavailable, at: floor, rounds_up: spec.rounds_unavailable_up };
+    let ceiling = Limit { replicas, written: max_surge.to_string(), resolved: surge, at: ceiling, rounds_up: true };
     Some((compare_with_floor(&floor, counts, language), compare_with_ceiling(&ceiling, counts, language)))
 }
 
@@ -79,7 +81,7 @@ impl Limit {
             Ordering::Equal => language.say("{} ({} %)", &[&sum, &percent]),
             Ordering::Less => language.say("{} ({} %, rounded down)", &[&sum, &percent]),
             // If both fields come to 0, the controller takes 1 for maxUnavailable.
-            Ordering::Greater if self.at < self.replicas => language.say("{} ({} %, but at least 1)", &[&sum, &percent]),
+            Ordering::Greater if !self.rounds_up => language.say("{} ({} %, but at least 1)", &[&sum, &percent]),
             Ordering::Greater => language.say("{} ({} %, rounded up)", &[&sum, &percent]),
         }
     }
@@ -92,7 +94,7 @@ mod tests {
     #[test]
     fn available_pods_are_compared_with_the_floor() {
         let compare = |available: u32, coming_up: bool| {
-            let floor = Limit { replicas: 25, written: "2".into(), resolved: 2, at: 23 };
+            let floor = Limit { replicas: 25, written: "2".into(), resolved: 2, at: 23, rounds_up: false };
             compare_with_floor(&floor, Counts { available, coming_up, ..Counts::default() }, Language::En)
         };
         let at_floor = compare(23, false);
@@ -105,7 +107,7 @@ mod tests {
     #[test]
     fn surplus_pods_do_not_cross_the_ceiling_once_their_replica_sets_are_scaled_down() {
         let compare = |desired: u32| {
-            let ceiling = Limit { replicas: 3, written: "1".into(), resolved: 1, at: 4 };
+            let ceiling = Limit { replicas: 3, written: "1".into(), resolved: 1, at: 4, rounds_up: true };
             compare_with_ceiling(&ceiling, Counts { pods: 5, desired, ..Counts::default() }, Language::En)
         };
         assert_eq!((compare(4).verdict.as_str(), compare(4).crossed), ("1 about to be deleted", false));
@@ -122,7 +124,7 @@ mod tests {
             (3, "2", 2, 1, "3 − maxUnavailable 2"),
         ];
         for (replicas, written, resolved, at, expected) in cases {
-            let limit = Limit { replicas, written: written.into(), resolved, at };
+            let limit = Limit { replicas, written: written.into(), resolved, at, rounds_up: at > replicas };
             assert_eq!(limit.sum('−', "maxUnavailable", Language::En), expected);
         }
     }

@@ -4,6 +4,7 @@ use super::{PodView, ReplicaSetView, ViewContext, pod_view};
 use crate::format::pod_count;
 use crate::pod_state::PodState;
 use crate::rollout::{hue, revision, version};
+use crate::set_kind::SetKind;
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -26,11 +27,17 @@ pub(super) fn replica_set_view(
     let mut pods: Vec<PodView> = pods.iter().filter_map(view).collect();
     sort_pods(&mut pods);
     let image = context.cluster.main_container().image_of_replica_set(rs).to_string();
+    let available = match rs.metadata.is_first_design {
+        true => pods.iter().filter(|pod| pod.state == PodState::Available).count() as u32,
+        false => rs.status.available_replicas.max(0) as u32,
+    };
+    let labels = if rs.metadata.is_first_design { &rs.spec.template.metadata.labels } else { &rs.metadata.labels };
     ReplicaSetView {
+        kind: SetKind::of(context.cluster.release()),
         name: rs.metadata.name.to_string(),
-        hash: rs.metadata.labels.get(POD_TEMPLATE_HASH).cloned().unwrap_or_default(),
-        revision: revision(&rs.metadata),
-        hue: hue(&rs.metadata),
+        hash: labels.get(POD_TEMPLATE_HASH).cloned().unwrap_or_default(),
+        revision: revision(context.cluster, &rs.metadata),
+        hue: hue(context.cluster, &rs.metadata),
         // Set once all ReplicaSets of the Deployment are known.
         tag: String::new(),
         marked: 0..0,
@@ -40,7 +47,7 @@ pub(super) fn replica_set_view(
         desired: rs.spec.replicas.max(0) as u32,
         current: rs.status.replicas.max(0) as u32,
         ready: rs.status.ready_replicas.max(0) as u32,
-        available: rs.status.available_replicas.max(0) as u32,
+        available,
         terminating: pods.iter().filter(|pod| pod.state == PodState::Terminating).count() as u32,
         trouble: trouble(&pods, context.language),
         pods: pods.into(),

@@ -1,6 +1,6 @@
 //! Says why a rollout is stuck, and how to undo it.
 
-use super::{ReplicaSetView, Stuck, Undo, lasting_obstacle, recovers_at};
+use super::{ReplicaSetView, Stuck, Undo, first_design, lasting_obstacle, recovers_at};
 use crate::command::namespace_flag;
 use crate::format::{clock, pod_count};
 use crate::obstacle::Obstacle;
@@ -19,6 +19,9 @@ pub(super) fn explain(cluster: &Cluster, d: &Deployment, replica_sets: &[Replica
     if d.status.observed_generation < d.metadata.generation {
         // The latest change may mend the rollout, and a second undo would bring the bad version back.
         return None;
+    }
+    if let Some(overlap) = first_design::overlap(cluster, d, language) {
+        return Some(overlap);
     }
     let is_late = !d.spec.paused && d.status.conditions.iter().any(|c| c.reason == "ProgressDeadlineExceeded");
     let new = replica_sets.iter().find(|rs| rs.is_new)?;
@@ -77,7 +80,7 @@ fn quota_changed(new: &ReplicaSetView, retry_at: &str, language: Language) -> St
     let missing = pod_count(new.desired.saturating_sub(pods as u32), language);
     Stuck {
         title: language.say("{} still lacks {}.", &[&new.tag, &missing]),
-        details: language.say("The quota has changed, and the ReplicaSet controller tries again at {}.", &[&retry_at]),
+        details: new.kind.reword(language.say("The quota has changed, and the ReplicaSet controller tries again at {}.", &[&retry_at])),
         ends_by_itself: true,
     }
 }
@@ -87,6 +90,10 @@ fn quota_changed(new: &ReplicaSetView, retry_at: &str, language: Language) -> St
 /// kubectl takes the second highest revision. An undo gives the restored ReplicaSet the highest one, so a second undo returns to where the
 /// first one came from. `replica_sets` must be sorted, newest revision first.
 pub(super) fn undo(cluster: &Cluster, d: &Deployment, replica_sets: &[ReplicaSetView]) -> Option<Undo> {
+    if d.metadata.is_first_design {
+        let (old, command) = first_design::way_back(cluster, d, replica_sets)?;
+        return Some(Undo { command, version: old.tag.clone(), marked: old.marked.clone() });
+    }
     let previous = replica_sets.iter().filter(|rs| rs.revision > 0).nth(1).filter(|_| !d.spec.paused)?;
     let namespace = namespace_flag(&d.metadata.namespace, cluster.namespace_of_context());
     let command = format!("kubectl rollout undo deployment/{}{namespace}", d.metadata.name);

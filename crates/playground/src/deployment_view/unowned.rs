@@ -4,6 +4,8 @@ use super::names::name_replica_sets;
 use super::replica_set::{replica_set_view, sort_pods};
 use super::{DeploymentView, PodView, ReplicaSetView, ViewContext, count_pods, pod_view, pods_by_owner};
 use crate::pod_state::PodState;
+use crate::rollout::deployment_of;
+use crate::set_kind::SetKind;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
@@ -19,10 +21,8 @@ pub(crate) fn unowned_view(context: ViewContext<'_>) -> Option<DeploymentView> {
         _ => None,
     });
     let all: Vec<&Rc<ReplicaSet>> = all.collect();
-    let has_no_deployment = |rs: &&&Rc<ReplicaSet>| match rs.metadata.controller_of() {
-        Some(owner) => store.deployment(&format!("{}/{}", rs.metadata.namespace, owner.name)).is_none(),
-        None => true,
-    };
+    let has_no_deployment = |rs: &&&Rc<ReplicaSet>| deployment_of(context.cluster, rs).is_none_or(|key| store.deployment(&key).is_none());
+    let kind = SetKind::of(context.cluster.release());
     let unowned: Vec<&Rc<ReplicaSet>> = all.iter().filter(has_no_deployment).copied().collect();
     let mut replica_sets: Vec<ReplicaSetView> = Vec::new();
     if !unowned.is_empty() {
@@ -41,9 +41,10 @@ pub(crate) fn unowned_view(context: ViewContext<'_>) -> Option<DeploymentView> {
     if !pods.is_empty() {
         sort_pods(&mut pods);
         let terminating = pods.iter().filter(|pod| pod.state == PodState::Terminating).count() as u32;
-        replica_sets.push(ReplicaSetView { hue: 5, terminating, pods: pods.into(), ..ReplicaSetView::default() });
+        replica_sets.push(ReplicaSetView { kind, hue: 5, terminating, pods: pods.into(), ..ReplicaSetView::default() });
     }
     (!replica_sets.is_empty()).then(|| DeploymentView {
+        kind,
         available: count_pods(&replica_sets, |state| state == PodState::Available),
         pods: count_pods(&replica_sets, |state| state != PodState::Terminating),
         terminating: count_pods(&replica_sets, |state| state == PodState::Terminating),

@@ -231,7 +231,7 @@ pub(super) fn reason(rule: &Rule, writer: Writer<'_>) -> Option<Vec<Piece>> {
         Rule::OldReplicaSetsNotNeeded { .. } => say("All Pods of the new version are available.", &[]),
         Rule::OnlyReplicaSetScaled(change) | Rule::NewReplicaSetTooLarge(change) | Rule::RecreateScaledUp(change) => asked_for(change.to),
         Rule::RecreateScaledDown { .. } => say("Recreate deletes all old Pods before it creates new ones.", &[]),
-        _ => None,
+        _ => super::first_design::reason(rule, writer),
     }
 }
 

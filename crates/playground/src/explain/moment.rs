@@ -8,6 +8,7 @@ use super::{Kind, Piece, WhyDecision, WhyView, Writer, autoscaler, explain, expl
 use crate::deployment_view::{DeploymentView, ReplicaSetView};
 use crate::format::{clock, thousands};
 use crate::pod_state::PodState;
+use crate::set_kind::SetKind;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::Controller;
 use rollscope_cluster::controllers::deployment::decision::{DeploymentDecision, NewReplicaSetSize};
@@ -36,18 +37,21 @@ pub(crate) fn why(cluster: &Cluster, steps: &[Rc<Step>], deployments: &[Deployme
         |(lost_at, headline)| (lost_at, Some(headline)),
     );
     let is_action = milestone.is_none();
-    let (headline, reason) = milestone
+    let (mut headline, mut reason) = milestone
         .or_else(|| explain_autoscaler(instant, writer))
         .or_else(|| explain_deployment(instant, writer))
         .unwrap_or_else(|| explain_step(&steps[last], writer));
     let deployment = subject(&steps[last], writer);
-    let (limit, obstacles) = limit(steps, &deployment, writer);
+    let (mut limit, obstacles) = limit(steps, &deployment, writer);
     let behind = |(kind, _): &(Kind, WhyDecision)| *kind == if is_action { Kind::Change } else { Kind::Note };
     let mut decisions: Vec<WhyDecision> =
         instant.iter().flat_map(|step| explain_all(step, writer)).filter(behind).map(|(_, decision)| decision).collect();
     // The first calculation belongs to the headline.
     decisions.sort_by_key(|decision| decision.sentence != headline);
-    let sums = decisions.into_iter().chain(obstacles).filter(|decision| !decision.calculation.is_empty()).collect();
+    let mut sums: Vec<_> = decisions.into_iter().chain(obstacles).filter(|decision| !decision.calculation.is_empty()).collect();
+    let kind = SetKind::of(cluster.release());
+    [&mut headline, &mut reason, &mut limit].into_iter().for_each(|sentence| kind.reword_sentence(sentence));
+    kind.reword_decisions(&mut sums);
     Some(WhyView { step: last, clock: clock(at), deployment, is_action, headline, reason, limit, sums })
 }
 

@@ -1,18 +1,20 @@
 //! Describes the next change of a branch. It is taken from the known future, so it is exactly what will happen.
 
 use super::deployment::{sentence_with_sizes, size_changes};
-use super::{Piece, Writer, text};
+use super::{Piece, Writer, first_design, text};
 use crate::branch::{Branch, NextChange};
 use crate::command::Command;
 use crate::deployment_view::DeploymentView;
 use crate::forecast::Forecast;
 use crate::records::Moment;
 use crate::rollout::{is_short, version};
+use crate::set_kind::SetKind;
 use rollscope_api::deployment::Deployment;
 use rollscope_cluster::cluster::Cluster;
 use rollscope_cluster::controllers::deployment::decision::DeploymentDecision;
 use rollscope_cluster::controllers::replica_set::decision::ReplicaSetDecision;
 use rollscope_cluster::kubelet::MainContainer;
+use rollscope_cluster::object::Resource;
 use rollscope_cluster::time::SimTime;
 use rollscope_cluster::trace::{Decision, Rule, Step, StepKind};
 use rollscope_words::{Language, key};
@@ -63,10 +65,11 @@ pub fn upcoming(
 pub fn next(branch: &Branch, deployments: &[DeploymentView], language: Language, label: fn(&Command) -> String) -> Option<Next> {
     let writer = Writer { deployments, language };
     let (moment, change) = branch.next_change()?;
-    let (at, sentence) = match change {
+    let (at, mut sentence) = match change {
         NextChange::Action(step) => (step.at, action(step, branch.cluster(), writer)),
         NextChange::Input(input) => (input.at, writer.sentence("This experiment continues: {}.", &[text(label(&input.command))])),
     };
+    SetKind::of(branch.cluster().release()).reword_sentence(&mut sentence);
     Some(Next { at, moment, sentence })
 }
 
@@ -88,6 +91,12 @@ fn change(decision: &Decision, cluster: &Cluster, writer: Writer<'_>) -> Option<
         Rule::Deployment(DeploymentDecision::NewReplicaSetCreated { revision, size, .. }) => {
             let name = name_of_new(cluster.main_container(), cluster.store().deployment(&decision.object)?, *revision, writer);
             Some(writer.sentence("The Deployment controller creates {} with {}.", &[text(name), text(writer.pods(size.to))]))
+        }
+        Rule::Deployment(DeploymentDecision::EmptyControllerCreated { .. }) => {
+            let d = cluster.store().deployment(&decision.object)?;
+            let place = cluster.store().list_in(Resource::ReplicaSets, &d.metadata.namespace).count() as i64 + 1;
+            let name = name_of_new(cluster.main_container(), d, place, writer);
+            Some(writer.sentence("The Deployment controller creates {} with {}.", &[text(name), text(writer.pods(0))]))
         }
         Rule::Autoscaler(scaling) => Some(super::autoscaler::change(key("The autoscaler scales {} from {} to {}."), scaling, writer)),
         Rule::Deployment(rule) => deployment_change(rule, writer),
@@ -120,6 +129,7 @@ fn deployment_change(rule: &DeploymentDecision, writer: Writer<'_>) -> Option<Ve
             writer
                 .sentence("The Deployment controller deletes {}: there are more old ReplicaSets than revisionHistoryLimit allows.", &pieces)
         }
+        DeploymentDecision::HashAdded { replica_set, to, .. } => first_design::labelling(replica_set, *to, writer),
         DeploymentDecision::Adopted { replica_set } => with_tag("The Deployment controller adopts {}.", replica_set),
         DeploymentDecision::Released { replica_set } => with_tag("The Deployment controller releases {}.", replica_set),
         DeploymentDecision::RolledBack { replica_set, .. } => {

@@ -66,6 +66,7 @@ pub(crate) fn waits(cluster: &Cluster, deployment: &DeploymentView, language: La
     if waits.is_empty() || waits.iter().any(|wait| wait.stuck) {
         waits.extend(finder.progress_deadline());
     }
+    waits.iter_mut().for_each(|wait| deployment.kind.reword_sentence(&mut wait.sentence));
     waits
 }
 

@@ -78,6 +78,7 @@ pub static COURSE: [Part; 7] = [
             Listed { name: "which-revision", title: key("Which version does undo go back to?"), minutes: 4 },
             Listed { name: "undo-twice", title: key("Undo, and undo again: where am I now?"), minutes: 4 },
             Listed { name: "history-limit", title: key("How far back can I go?"), minutes: 5 },
+            Listed { name: "first-design", title: key("How did the first Deployments work?"), minutes: 6 },
         ],
     },
     Part {

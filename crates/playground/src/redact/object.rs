@@ -1,6 +1,7 @@
 //! Redacts parsed objects and patches.
 
 use super::{Redactor, UNKNOWN_KEY};
+use rollscope_api::first_design;
 use rollscope_api::names::config_key;
 use rollscope_api::value::{Data, Map, Value};
 use rollscope_cluster::object::Resource;
@@ -83,7 +84,8 @@ impl Redactor {
             Target::ConfigMap { has_variables } if is_object => return self.config_map(value, has_variables),
             _ => {}
         }
-        let is_needed = if is_object { Resource::of_kind(value.text("kind")).is_some() } else { is_needed };
+        let is_needed =
+            if is_object { Resource::of_kind(value.text("kind")).is_some() || first_design::has_its_type(value) } else { is_needed };
         let has_secrets = value.text("kind").eq_ignore_ascii_case("SecretList");
         match &mut value.data {
             Data::String(text) => {

@@ -54,7 +54,7 @@ fn rename(input: &Input, config: &ClusterConfig, [before, after]: [&Cluster; 2])
     let original = as_json(input, config);
     let mut names: Vec<[&str; 2]> = Vec::new();
     for old in replica_sets(before) {
-        let Some(new) = replica_sets(after).find(|new| place(new) == place(old)) else { continue };
+        let Some(new) = replica_sets(after).find(|new| place(after, new) == place(before, old)) else { continue };
         let [Some(old_hash), Some(new_hash)] = [old, new].map(|rs| rs.metadata.labels.get(POD_TEMPLATE_HASH)) else { continue };
         if original.contains(old_hash.as_str()) {
             let pods = pods_of(before, old).into_iter().zip(pods_of(after, new));
@@ -72,9 +72,9 @@ fn replica_sets(cluster: &Cluster) -> impl Iterator<Item = &ReplicaSet> {
 }
 
 /// Returns what a ReplicaSet has in common with its counterpart: its name without the hash, because it may have lost its owner.
-fn place(replica_set: &ReplicaSet) -> (&str, &str, u32) {
+fn place<'a>(cluster: &Cluster, replica_set: &'a ReplicaSet) -> (&'a str, &'a str, u32) {
     let metadata = &replica_set.metadata;
-    (metadata.namespace.as_str(), metadata.name.rsplit_once('-').map_or("", |(owner, _)| owner), revision(metadata))
+    (metadata.namespace.as_str(), metadata.name.rsplit_once('-').map_or("", |(owner, _)| owner), revision(cluster, metadata))
 }
 
 /// Returns the Pods of a ReplicaSet, oldest first.

@@ -9,7 +9,7 @@ use rollscope_api::meta::Labels;
 use rollscope_api::names::{is_label_key, is_label_value};
 use rollscope_api::node::{ResourceList, Taint};
 use rollscope_api::quantity::{Format, Quantity};
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::{Data, Map, Value};
 use rollscope_cluster::cluster::{ClusterConfig, KubeletModel, NodeGroup};
 use rollscope_cluster::kubelet::MainContainer;
@@ -31,6 +31,9 @@ pub(super) fn read_cluster(value: &Value, mut config: ClusterConfig) -> Result<C
         return fail_key(member, Hint::new("{} cannot be set together with a dump", &[name]));
     }
     config.release = members.get("release").map_or(Ok(config.release), read_release)?;
+    if let Some(member) = members.get("release").filter(|_| config.snapshot.is_some() && config.release.has(Fact::FirstDesign)) {
+        return fail_key(member, Hint::new("{} cannot be set together with a dump", &[&"release: proposal"]));
+    }
     match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
         Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes, &OWN_NODE_LABELS)?),
         Some((_, &Data::Int(count @ 0..))) if count <= i64::from(MAX_NODES) => config.nodes = count as u32,

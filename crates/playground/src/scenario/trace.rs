@@ -166,7 +166,7 @@ fn deployment_sample(d: &Deployment) -> DeploymentSample {
         observed_generation: d.status.observed_generation,
         spec_replicas: d.spec.replicas,
         paused: d.spec.paused,
-        replicas: d.status.replicas,
+        replicas: if d.metadata.is_first_design { d.status.ready_replicas } else { d.status.replicas },
         updated_replicas: d.status.updated_replicas,
         ready_replicas: d.status.ready_replicas,
         available_replicas: d.status.available_replicas,

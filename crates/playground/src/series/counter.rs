@@ -2,7 +2,7 @@
 
 use super::{Amounts, DeploymentSample, ReplicaSetSample, add_amounts, requests};
 use crate::pod_state::{PodState, availability_counted_at, available_at};
-use crate::rollout::{hue, is_coming_up, is_complete, revision, version};
+use crate::rollout::{hue, is_coming_up, is_complete, owner_uid, revision, version};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodSpec};
@@ -84,9 +84,9 @@ impl PodCounter {
         let mut owned: BTreeMap<Uid, Vec<&Rc<ReplicaSet>>> = BTreeMap::new();
         for object in cluster.store().list(Resource::ReplicaSets) {
             if let Object::ReplicaSet(rs) = object
-                && let Some(owner) = rs.metadata.controller_of()
+                && let Some(owner) = owner_uid(cluster, rs)
             {
-                owned.entry(owner.uid).or_default().push(rs);
+                owned.entry(owner).or_default().push(rs);
             }
         }
         let sample = |d: &Deployment| {
@@ -206,8 +206,8 @@ fn deployment_sample(cluster: &Cluster, d: &Deployment, replica_sets: &[Counts<'
         if pods > 0 {
             sample.replica_sets.push(ReplicaSetSample {
                 name: rs.metadata.name.to_string(),
-                revision: revision(&rs.metadata),
-                hue: hue(&rs.metadata),
+                revision: revision(cluster, &rs.metadata),
+                hue: hue(cluster, &rs.metadata),
                 version: version(cluster.main_container().image_of_replica_set(rs)),
                 pods,
                 is_new: new.as_ref().is_some_and(|new| Rc::ptr_eq(new, rs)),

@@ -15,6 +15,7 @@ use crate::records::Moment;
 use crate::rollout::revision;
 use crate::scenario::Subject;
 use crate::series::requests;
+use crate::set_kind::SetKind;
 use rollscope_api::deployment::{Deployment, DeploymentStrategy};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::node::Node;
@@ -38,6 +39,7 @@ pub struct Detail {
     pub name: String,
     /// Short name and color of the ReplicaSet that this is, or that the Pod belongs to.
     pub tag: Option<(String, u8)>,
+    pub set_kind: SetKind,
     pub pod: Option<PodView>,
     /// Labels and values. A label is either a text to translate or the name of an API field.
     pub facts: Vec<(&'static str, String)>,
@@ -87,7 +89,7 @@ pub struct Turn {
 pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language: Language) -> Option<Detail> {
     let (resource, kind, key) = match subject {
         Subject::Deployment(key) => (Resource::Deployments, "Deployment", key),
-        Subject::ReplicaSet(key) => (Resource::ReplicaSets, "ReplicaSet", key),
+        Subject::ReplicaSet(key) => (Resource::ReplicaSets, SetKind::of(branch.cluster().release()).name(), key),
         Subject::Pod(key) => (Resource::Pods, "Pod", key),
         Subject::Node(name) => (Resource::Nodes, "Node", name),
     };
@@ -105,6 +107,7 @@ pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language:
         kind,
         name: metadata.name.to_string(),
         tag: None,
+        set_kind: SetKind::of(branch.cluster().release()),
         pod: None,
         facts: vec![(rollscope_words::key("Created"), metadata.creation_timestamp.map(at).unwrap_or_default())],
         conditions: Vec::new(),
@@ -119,7 +122,7 @@ pub fn detail(branch: &Branch, snapshot: &Snapshot, subject: &Subject, language:
     };
     match object {
         Object::Deployment(d) => add_deployment(&mut detail, d),
-        Object::ReplicaSet(rs) => add_replica_set(&mut detail, snapshot, rs, language),
+        Object::ReplicaSet(rs) => add_replica_set(&mut detail, branch, snapshot, rs, language),
         Object::Pod(pod) => add_pod(&mut detail, branch, snapshot, pod, language),
         Object::Node(node) => add_node(&mut detail, branch, node, language),
         _ => {}
@@ -132,7 +135,8 @@ fn at(time: Time) -> String {
 }
 
 fn owner(metadata: &ObjectMeta) -> String {
-    metadata.controller_of().map(|owner| format!("{} {}", owner.kind, owner.name)).unwrap_or_default()
+    let owner = metadata.controller_of().filter(|_| !metadata.is_first_design);
+    owner.map(|owner| format!("{} {}", owner.kind, owner.name)).unwrap_or_default()
 }
 
 fn origin_view(branch: &Branch, snapshot: &Snapshot, moment: Moment, language: Language) -> OriginView {
@@ -147,7 +151,8 @@ fn origin_view(branch: &Branch, snapshot: &Snapshot, moment: Moment, language: L
         return OriginView { clock: clock(input.at), moment, decisions: Vec::new(), command: Some(command) };
     }
     let step = moment.steps.checked_sub(1).and_then(|index| branch.known_steps().get(index));
-    let decisions = step.map(|step| explain::changes(step, &snapshot.deployments, language)).unwrap_or_default();
+    let mut decisions = step.map(|step| explain::changes(step, &snapshot.deployments, language)).unwrap_or_default();
+    SetKind::of(branch.cluster().release()).reword_decisions(&mut decisions);
     OriginView { clock: step.map(|step| clock(step.at)).unwrap_or_default(), moment, decisions, command: None }
 }
 
@@ -172,25 +177,27 @@ fn add_deployment(detail: &mut Detail, d: &Deployment) {
     ]);
 }
 
-fn add_replica_set(detail: &mut Detail, snapshot: &Snapshot, rs: &ReplicaSet, language: Language) {
+fn add_replica_set(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, rs: &ReplicaSet, language: Language) {
     let mut views = snapshot.deployments.iter().chain(&snapshot.loose).flat_map(|d| &d.replica_sets);
     let view = views.find(|view| view.name == rs.metadata.name);
     detail.tag = view.map(|view| (view.tag.clone(), view.hue));
+    let image = (key("Image"), view.map(|view| view.image.clone()).unwrap_or_default());
+    let sizes = [("spec.replicas", rs.spec.replicas.to_string()), ("status.replicas", rs.status.replicas.to_string())];
+    if rs.metadata.is_first_design {
+        let selector: Vec<String> = rs.spec.selector.match_labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        return detail.facts.extend([image, ("spec.selector", selector.join(", "))].into_iter().chain(sizes));
+    }
+    let revision = revision(branch.cluster(), &rs.metadata);
     let revision = match rs.metadata.annotation(REVISION_HISTORY_ANNOTATION) {
-        Some(earlier) => language.say("{}, before: {}", &[&revision(&rs.metadata), &earlier.replace(',', ", ")]),
-        None => revision(&rs.metadata).to_string(),
+        Some(earlier) => language.say("{}, before: {}", &[&revision, &earlier.replace(',', ", ")]),
+        None => revision.to_string(),
     };
     let conditions = rs.status.conditions.iter();
     detail.conditions = conditions.map(|c| ConditionView::new(&c.kind, &c.status, &c.reason, &c.message)).collect();
-    detail.facts.extend([
-        (key("Owner"), owner(&rs.metadata)),
-        (key("Revision"), revision),
-        (key("Image"), view.map(|view| view.image.clone()).unwrap_or_default()),
-        ("spec.replicas", rs.spec.replicas.to_string()),
-        ("status.replicas", rs.status.replicas.to_string()),
-        ("readyReplicas", rs.status.ready_replicas.to_string()),
-        ("availableReplicas", rs.status.available_replicas.to_string()),
-    ]);
+    detail.facts.extend([(key("Owner"), owner(&rs.metadata)), (key("Revision"), revision), image].into_iter().chain(sizes));
+    detail
+        .facts
+        .extend([("readyReplicas", rs.status.ready_replicas.to_string()), ("availableReplicas", rs.status.available_replicas.to_string())]);
 }
 
 fn add_pod(detail: &mut Detail, branch: &Branch, snapshot: &Snapshot, pod: &Pod, language: Language) {

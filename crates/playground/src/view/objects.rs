@@ -2,7 +2,7 @@
 
 use crate::pod_columns::pod_status;
 use rollscope_cluster::cluster::Cluster;
-use rollscope_cluster::object::{Object, Resource};
+use rollscope_cluster::object::{Object, Resource, resources_of};
 use rollscope_cluster::time::SimTime;
 use rollscope_kubectl::human_duration;
 
@@ -39,7 +39,7 @@ pub fn objects(cluster: &Cluster, filter: &str, most: usize) -> (Vec<ObjectView>
     let (mut rows, mut count) = (Vec::new(), 0);
     let filter = filter.to_lowercase();
     for resource in KINDS {
-        let kind = resource.info().kind;
+        let kind = resource.served_in(cluster.release()).info().kind;
         let kind_matches = kind.to_lowercase().contains(&filter);
         for object in cluster.store().list(resource) {
             if !kind_matches && !object.metadata().name.contains(&filter) {
@@ -56,7 +56,7 @@ pub fn objects(cluster: &Cluster, filter: &str, most: usize) -> (Vec<ObjectView>
 
 /// Returns the object as `kubectl get -o yaml` prints it.
 pub fn object_yaml(cluster: &Cluster, kind: &str, key: &str) -> Option<String> {
-    Some(cluster.store().get(Resource::of_kind(kind)?, key)?.to_value().to_yaml())
+    Some(cluster.store().get(resources_of(cluster.release()).find(|info| info.kind == kind)?.resource, key)?.to_value().to_yaml())
 }
 
 /// Returns all Deployments as `kubectl get -o yaml` prints them, one document each.

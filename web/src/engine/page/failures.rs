@@ -15,6 +15,7 @@ use rollscope_playground::failures::{
     Controller, Failure, has_free_cpu, in_force, pod_selector, requests_cpu, unused_secret, used_secrets,
 };
 use rollscope_playground::manifest::{Manifest, ManifestObject};
+use rollscope_playground::view::SetKind;
 use rollscope_playground::view::{DeploymentView, Snapshot};
 use rollscope_playground::what_if::Outcome;
 pub(crate) use sentences::injection_label;
@@ -201,7 +202,7 @@ impl Context<'_> {
             target,
             counts: if kind.is_about_pods() { vec![Some(1), Some(2), Some(5), None] } else { Vec::new() },
             count,
-            sentence: sentence(&failure, &label, failure.goes_unnoticed(branch, &self.selection.draft)),
+            sentence: self.set_kind().reword(sentence(&failure, &label, failure.goes_unnoticed(branch, &self.selection.draft))),
             failure,
             is_computing: false,
             consequence: None,
@@ -229,8 +230,14 @@ impl Context<'_> {
             FailureKind::NoRoom => Vec::new(),
             FailureKind::MissingSecret => self.secrets(),
             FailureKind::Quota => self.quotas().into_iter().map(|pods| (pods.to_string(), tf("{} Pods", &[&pods]))).collect(),
-            _ => Controller::all().map(|controller| (controller.kind().to_lowercase(), controller.kind().to_string())).collect(),
+            _ => {
+                Controller::all().map(|controller| (controller.kind().to_lowercase(), self.set_kind().reword(controller.kind()))).collect()
+            }
         }
+    }
+
+    fn set_kind(&self) -> SetKind {
+        SetKind::of(self.engine.branch().cluster().release())
     }
 
     /// All images, and the next version of the Deployment's own. If its rollout is complete, no container is about to start, so that a

@@ -16,6 +16,7 @@ use rollscope_playground::requests::Losses;
 use rollscope_playground::series::Sample;
 use rollscope_playground::simulation::Done;
 use rollscope_playground::time_axis::TimeAxis;
+use rollscope_playground::view::SetKind;
 use rollscope_playground::view::{SimTime, clock, version};
 use rollscope_words::{Language, key};
 use std::collections::BTreeSet;
@@ -224,11 +225,11 @@ fn label(branch: &Branch, input: &Input, deployment: &str) -> (String, MarkKind)
                 Injection::Nodes(_) | Injection::Load(_) | Injection::Traffic { .. } | Injection::GateOpens { .. }
             ) =>
         {
-            (injection_label(&injection.text), MarkKind::Command)
+            (SetKind::of(branch.cluster().release()).reword(injection_label(&injection.text)), MarkKind::Command)
         }
         Command::Inject(injection) => match start_up_label(&injection.injection) {
             Some(label) => (label, MarkKind::Command),
-            None => (injection_label(&injection.text), MarkKind::Failure),
+            None => (SetKind::of(branch.cluster().release()).reword(injection_label(&injection.text)), MarkKind::Failure),
         },
         Command::Apply(_) | Command::Kubectl(_) | Command::Edit { .. } | Command::Interrupt => {
             (headline(command, deployment, branch.manifest_before(input), language()), MarkKind::Command)

@@ -1,4 +1,4 @@
-//! The client of the Deployment controller: it writes Deployments, ReplicaSets and Events.
+//! The client of the Deployment controller: it writes Deployments, ReplicaSets and Events. That of the first design also labels Pods.
 
 use super::{Connection, Reason};
 use crate::apiserver::write::IDLE_SCALINGS;
@@ -9,6 +9,7 @@ use rollscope_api::deployment::Deployment;
 use rollscope_api::errors::{ApiError, FieldError};
 use rollscope_api::meta::ObjectMeta;
 use rollscope_api::names::is_dns1123_subdomain;
+use rollscope_api::pod::Pod;
 use rollscope_api::replica_set::ReplicaSet;
 use std::rc::Rc;
 
@@ -80,6 +81,14 @@ impl DeploymentClient<'_> {
 
     pub(crate) fn release(&mut self, owner: &Deployment, replica_set: &ReplicaSet) -> Result<(), SyncError> {
         self.0.set_owner(Resource::ReplicaSets, &replica_set.metadata, owner.metadata.uid, None).map(drop)
+    }
+
+    /// Does nothing if the Pod no longer exists.
+    pub(crate) fn label_pod(&mut self, key: &str, label: &str, value: &str) -> Result<(), SyncError> {
+        self.0.write(|server| {
+            server.change(key, |pod: &mut Pod| pod.metadata.label(label, value));
+            Ok(())
+        })
     }
 
     pub(crate) fn record(&mut self, about: &Deployment, reason: Reason, message: &str) {

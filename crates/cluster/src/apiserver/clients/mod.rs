@@ -76,9 +76,10 @@ impl<'a> Connection<'a> {
     /// `read`. A resource version of 0 stands for any.
     fn update<T: Kind + PartialEq>(&mut self, read: &ObjectMeta, change: impl FnOnce(&T) -> T) -> Result<Rc<T>, SyncError> {
         self.write(|server| {
-            let stored = server.store.find::<T>(&read.key()).ok_or_else(|| not_found(T::RESOURCE, read))?;
+            let resource = T::RESOURCE.served_in(server.release());
+            let stored = server.store.find::<T>(&read.key()).ok_or_else(|| not_found(resource, read))?;
             if ![0, stored.metadata().resource_version].contains(&read.resource_version) {
-                return Err(ApiError::conflict(&T::RESOURCE.info().group_resource(), &read.name));
+                return Err(ApiError::conflict(&resource.info().group_resource(), &read.name));
             }
             let new = change(stored);
             Ok(if new == **stored { stored.clone() } else { server.save(new).clone() })
@@ -113,7 +114,7 @@ impl<'a> Connection<'a> {
     }
 
     fn record<T: Kind>(&mut self, source: &'static str, about: &T, reason: Reason, message: EcoString) {
-        let event = NewEvent::new(source, involved(T::RESOURCE, about.metadata()), reason, message);
+        let event = NewEvent::new(source, involved(T::RESOURCE.served_in(self.release()), about.metadata()), reason, message);
         self.server.record(&mut self.session.events, event);
     }
 }

@@ -49,6 +49,7 @@ impl ReplicaSetClient<'_> {
     }
 
     pub(crate) fn record(&mut self, about: &ReplicaSet, reason: Reason, message: &str) {
-        self.0.record("replicaset-controller", about, reason, message.into());
+        let source = if about.metadata.is_first_design { "replication-controller" } else { "replicaset-controller" };
+        self.0.record(source, about, reason, message.into());
     }
 }

@@ -52,7 +52,10 @@ impl<'a> AutoscalerSpec<'a> {
     pub fn target(self, release: Release) -> Result<(Resource, Key), String> {
         let text = |key: &str| self.spec.get("scaleTargetRef").map_or("", |target| target.text(key));
         let group = text("apiVersion").rsplit_once('/').map_or("", |(group, _)| group);
+        let is_first_design = release.has(Fact::FirstDesign);
         match (if group == "extensions" && release.has(Fact::BetaApis) { "apps" } else { group }, text("kind")) {
+            (_, "Deployment") if is_first_design => Ok((Resource::Deployments, key(self.namespace, text("name")))),
+            ("", "ReplicationController") if is_first_design => Ok((Resource::ReplicaSets, key(self.namespace, text("name")))),
             ("apps", "Deployment") => Ok((Resource::Deployments, key(self.namespace, text("name")))),
             ("apps", "ReplicaSet") => Ok((Resource::ReplicaSets, key(self.namespace, text("name")))),
             ("apps", "StatefulSet") => Err(format!("statefulsets.apps {:?} not found", text("name"))),

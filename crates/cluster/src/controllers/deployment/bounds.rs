@@ -15,8 +15,11 @@ impl Bounds {
     /// Counts both as 0 if one cannot be resolved. Validation rejects such values.
     pub fn of(spec: &DeploymentSpec) -> Bounds {
         let DeploymentStrategy::RollingUpdate { max_surge, max_unavailable } = &spec.strategy else { return Bounds::default() };
-        let (surge, unavailable) = resolve(max_surge, max_unavailable, spec.replicas).unwrap_or_default();
-        let rounded = max_unavailable.scaled_value(spec.replicas, false).unwrap_or_default();
+        let rounded = max_unavailable.scaled_value(spec.replicas, spec.rounds_unavailable_up).unwrap_or_default();
+        let (surge, unavailable) = match max_surge.scaled_value(spec.replicas, true) {
+            Ok(surge) if spec.rounds_unavailable_up => (surge, rounded),
+            _ => resolve(max_surge, max_unavailable, spec.replicas).unwrap_or_default(),
+        };
         let resolved = if spec.replicas == 0 { 0 } else { unavailable.min(spec.replicas) };
         Bounds {
             max_surge: Bound { written: max_surge.clone(), rounded: surge, resolved: surge },
@@ -35,8 +38,18 @@ pub fn resolve(max_surge: &IntOrString, max_unavailable: &IntOrString, replicas:
 
 /// Like [`resolve`], but counts a value that cannot be resolved as 0, since a manifest that is being edited may contain one.
 pub fn surge_and_unavailable(max_surge: &IntOrString, max_unavailable: &IntOrString, replicas: i32) -> (u32, u32) {
+    in_pods([max_surge, max_unavailable], replicas, false)
+}
+
+/// Like [`surge_and_unavailable`], but rounds as the design of the Deployment does. Returns `None` for Recreate.
+pub fn surge_and_unavailable_of(spec: &DeploymentSpec) -> Option<(u32, u32)> {
+    let DeploymentStrategy::RollingUpdate { max_surge, max_unavailable } = &spec.strategy else { return None };
+    Some(in_pods([max_surge, max_unavailable], spec.replicas, spec.rounds_unavailable_up))
+}
+
+fn in_pods([max_surge, max_unavailable]: [&IntOrString; 2], replicas: i32, rounds_unavailable_up: bool) -> (u32, u32) {
     let pods = |bound: &IntOrString, round_up| bound.scaled_value(replicas, round_up).unwrap_or(0).max(0);
-    let (surge, unavailable) = allow_progress(pods(max_surge, true), pods(max_unavailable, false));
+    let (surge, unavailable) = allow_progress(pods(max_surge, true), pods(max_unavailable, rounds_unavailable_up));
     (surge.unsigned_abs(), unavailable.unsigned_abs())
 }
 
@@ -45,9 +58,8 @@ pub fn surge_and_unavailable(max_surge: &IntOrString, max_unavailable: &IntOrStr
 ///
 /// With 10 replicas and 25% for both maxSurge and maxUnavailable: (8, 13).
 pub fn bounds_of(spec: &DeploymentSpec) -> Option<(u32, u32)> {
-    let DeploymentStrategy::RollingUpdate { max_surge, max_unavailable } = &spec.strategy else { return None };
     let replicas = spec.replicas.max(0) as u32;
-    let (surge, unavailable) = surge_and_unavailable(max_surge, max_unavailable, spec.replicas);
+    let (surge, unavailable) = surge_and_unavailable_of(spec)?;
     Some((replicas.saturating_sub(unavailable), replicas.saturating_add(surge)))
 }
 
@@ -63,17 +75,17 @@ fn allow_progress(surge: i32, unavailable: i32) -> (i32, i32) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rollscope_api::deployment::Deployment;
+    use rollscope_api::value::Value;
 
     #[test]
     fn max_surge_rounds_up_and_max_unavailable_rounds_down() {
         let percent = |text: &str| IntOrString::String(text.into());
         let cases = [("25%", "25%", 3, (1, 0)), ("25%", "25%", 25, (7, 6)), ("0%", "1%", 3, (0, 1)), ("x", "50%", 4, (0, 2))];
         for (surge, unavailable, replicas, expected) in cases {
-            assert_eq!(
-                surge_and_unavailable(&percent(surge), &percent(unavailable), replicas),
-                expected,
-                "{surge}/{unavailable} of {replicas}"
-            );
+            let strategy = DeploymentStrategy::RollingUpdate { max_surge: percent(surge), max_unavailable: percent(unavailable) };
+            let spec = DeploymentSpec { replicas, strategy, ..Deployment::from_value(&Value::default()).spec };
+            assert_eq!(surge_and_unavailable_of(&spec), Some(expected), "{surge}/{unavailable} of {replicas}");
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The rules return them, the sync carries them out, and the page turns them into sentences. ReplicaSets are given by name.
 
+use crate::controllers::first_design;
 use crate::time::SimTime;
 use ecow::EcoString;
 use rollscope_api::int_or_string::IntOrString;
@@ -152,8 +153,32 @@ pub struct Progress {
     pub available: i32,
 }
 
+/// The part of a ReplicationController that gets the label `pod-template-hash` when it is taken over. They get it in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Labelled {
+    Template,
+    /// That many of its Pods.
+    Pods(i32),
+    Selector,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum DeploymentDecision {
+    /// First design: an older Deployment would select this one's ReplicationControllers, so this one is ignored.
+    SelectorOverlaps {
+        other: EcoString,
+    },
+    /// First design: a step in taking over a ReplicationController.
+    HashAdded {
+        replica_set: EcoString,
+        hash: String,
+        to: Labelled,
+    },
+    /// First design: no ReplicationController has the hash of the template, so one is created, with 0 replicas.
+    EmptyControllerCreated {
+        replica_set: EcoString,
+        hash: String,
+    },
     /// The selector is empty, so the Deployment is ignored.
     SelectsEverything,
     /// A ReplicaSet without a controller matches the selector, so the Deployment becomes its owner.
@@ -388,6 +413,7 @@ impl DeploymentDecision {
     pub(crate) fn function(&self) -> &'static str {
         match self {
             Self::SelectsEverything => "syncDeployment",
+            Self::SelectorOverlaps { .. } | Self::HashAdded { .. } | Self::EmptyControllerCreated { .. } => first_design::step_of(self),
             Self::Adopted { .. } => "AdoptReplicaSet",
             Self::Released { .. } => "ReleaseReplicaSet",
             Self::BeingDeleted => "syncStatusOnly",

@@ -11,7 +11,7 @@ pub mod decision;
 pub mod history;
 mod new_replica_set;
 pub mod progress;
-mod recreate;
+pub(super) mod recreate;
 pub mod replica_sets;
 pub mod rolling;
 pub mod scale;

@@ -11,7 +11,7 @@ use rollscope_api::replica_set::ReplicaSet;
 use std::rc::Rc;
 
 /// Scales old ReplicaSets to 0, or waits for their Pods. Returns `None` once all have ended; terminating ones have not.
-pub(super) fn remove_old(
+pub(crate) fn remove_old(
     release: Release,
     deployment: &Deployment,
     replica_sets: &ReplicaSets,
@@ -31,7 +31,7 @@ pub(super) fn remove_old(
 }
 
 /// Gives the new ReplicaSet all replicas at once.
-pub(super) fn grow_new(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
+pub(crate) fn grow_new(deployment: &Deployment, replica_sets: &ReplicaSets) -> Option<DeploymentDecision> {
     let size = SizeChange::of(replica_sets.new.as_ref()?, deployment.spec.replicas);
     (size.from != size.to).then_some(DeploymentDecision::RecreateScaledUp(size))
 }

@@ -1,5 +1,6 @@
 //! The ReplicaSets of a Deployment: which one is the new one, their order and their sums.
 
+use crate::controllers::first_design;
 use ecow::EcoString;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::meta::ObjectMeta;
@@ -8,8 +9,7 @@ use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use std::rc::Rc;
 
-/// The label that distinguishes the ReplicaSets of a Deployment and their Pods.
-pub const POD_TEMPLATE_HASH: &str = "pod-template-hash";
+pub use rollscope_api::first_design::POD_TEMPLATE_HASH;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ReplicaSets {
@@ -50,6 +50,9 @@ impl ReplicaSets {
 
 /// Returns the ReplicaSet with the Deployment's template. If there are several, returns the oldest.
 pub fn find_new_replica_set(deployment: &Deployment, owned: &[Rc<ReplicaSet>]) -> Option<Rc<ReplicaSet>> {
+    if deployment.metadata.is_first_design {
+        return first_design::find_new(deployment, owned);
+    }
     owned.iter().filter(|other| is_same_template(&other.spec.template, &deployment.spec.template)).min_by_key(|other| birth(other)).cloned()
 }
 

@@ -59,6 +59,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     if found.infos.is_empty() && errors.is_empty() && found.left_out.is_empty() {
         return Err(CommandError::new("no objects passed to apply"));
     }
+    context.print_warnings(&found.warnings);
     context.print_left_out(call, &found.left_out);
     for info in found.infos {
         if let Err(error) = apply_one_object(context, call, info, dry_run) {

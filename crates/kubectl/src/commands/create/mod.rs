@@ -17,6 +17,7 @@ use crate::outcome::Outcome;
 use crate::output::{add_null_times_to_new, print_result};
 use crate::record::record;
 use rollscope_api::decode::drop_null_members;
+use rollscope_api::first_design;
 use rollscope_api::hint::Hint;
 use rollscope_api::quantity::Quantity;
 use rollscope_api::value::Value;
@@ -54,6 +55,7 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     let dry_run = DryRun::from_call(call)?;
     let mut found = find::find(context, call, Query::default())?;
     let mut errors = found.take_errors();
+    context.print_warnings(&found.warnings);
     context.print_left_out(call, &found.left_out);
     if found.infos.is_empty() && errors.is_empty() && found.left_out.is_empty() {
         return Err(CommandError::new("no objects passed to create"));
@@ -98,8 +100,9 @@ pub(crate) fn deployment(context: &mut Context<'_>, call: &Call) -> Result<Outco
     if images.len() > 1 && !command.is_empty() {
         return Err(CommandError::new("cannot specify multiple --image options and command"));
     }
-    let object = new_deployment(call, name, images, command);
-    create_or_print(context, call, Resource::Deployments, object, "failed to create deployment: ")
+    let mut object = new_deployment(call, name, images, command);
+    first_design::adapt(call.release, &mut object).expect("the first design has all fields of a new Deployment");
+    create_or_print(context, call, Resource::Deployments.served_in(call.release), object, "failed to create deployment: ")
 }
 
 /// Runs `kubectl create namespace`. Models `NamespaceOptions.Run`.

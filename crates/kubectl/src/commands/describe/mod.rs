@@ -5,6 +5,7 @@
 mod autoscaler;
 mod container;
 mod events;
+mod first_design;
 mod layout;
 mod node;
 mod pod;
@@ -81,6 +82,8 @@ fn describe(context: &Context<'_>, info: &Info, with_events: bool) -> Result<Str
     let text = match info.resource {
         Resource::Deployments => workloads::deployment(context, &object),
         Resource::ReplicaSets => workloads::replica_set(context, &object),
+        Resource::FirstDeployments => first_design::deployment(context, &object),
+        Resource::ReplicationControllers => first_design::replication_controller(context, &object),
         Resource::Pods => pod::pod(context, &object),
         Resource::Nodes => node::node(context, &object),
         Resource::Services => services::service(context, &object),

@@ -44,17 +44,21 @@ pub(super) fn deployment(context: &Context<'_>, object: &Value) -> String {
 
 pub(super) fn replica_set(context: &Context<'_>, object: &Value) -> String {
     let pods = controlled(context, object, Resource::Pods);
-    let count = |phase| pods.iter().filter(|pod| text(pod, &["status", "phase"]) == phase).count();
-    let [running, pending, succeeded, failed] = ["Running", "Pending", "Succeeded", "Failed"].map(count);
     let parts: &[(&str, &str)] = &[
         ("controller", &controller(object)),
-        ("phases", &format!("{running} Running / {pending} Waiting / {succeeded} Succeeded / {failed} Failed")),
+        ("phases", &phases(&pods)),
         ("template_and_conditions", &template_and_conditions(context, object)),
     ];
     fill(REPLICA_SET, object, parts)
 }
 
-fn template_and_conditions(context: &Context<'_>, object: &Value) -> String {
+pub(super) fn phases(pods: &[Value]) -> String {
+    let count = |phase| pods.iter().filter(|pod| text(pod, &["status", "phase"]) == phase).count();
+    let [running, pending, succeeded, failed] = ["Running", "Pending", "Succeeded", "Failed"].map(count);
+    format!("{running} Running / {pending} Waiting / {succeeded} Succeeded / {failed} Failed")
+}
+
+pub(super) fn template_and_conditions(context: &Context<'_>, object: &Value) -> String {
     let layout = "{$template}\n[Conditions:\n  Type\tStatus\tReason\n  ----\t------\t------\n{$rows}]";
     let rows = each("  {type} \t{status}\t{reason}", items(object, &["status", "conditions"]));
     fill(

@@ -112,8 +112,9 @@ impl Drain {
         let has_empty_dir =
             |pod: &&Value| items(pod, &["spec", "volumes"]).iter().any(|volume| volume.get("emptyDir").is_some()) && !is_finished(pod);
         let is_unmanaged = |pod: &&Value| {
-            let owners = items(pod, &["metadata", "ownerReferences"]);
-            !owners.iter().any(|owner| crate::fields::flag(owner, &["controller"])) && !is_finished(pod)
+            // The first design does not send owners.
+            let stored = context.cluster.store().pod(&format!("{}/{}", namespace(pod), name(pod)));
+            stored.is_some_and(|stored| stored.metadata.controller_of().is_none()) && !is_finished(pod)
         };
         let names = |filter: &dyn Fn(&&Value) -> bool| {
             let key = |pod: &Value| format!("{}/{}", namespace(pod), name(pod));

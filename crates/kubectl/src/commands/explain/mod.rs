@@ -8,6 +8,7 @@ mod wrap;
 use crate::context::Context;
 use crate::documentation;
 use crate::error::CommandError;
+use crate::first_design::{self, Missing};
 use crate::flags::{Call, Flag, FlagType, flag, short};
 use crate::outcome::Outcome;
 use crate::resources::mapping_for;
@@ -35,6 +36,9 @@ pub(crate) fn run(context: &mut Context<'_>, call: &Call) -> Result<Outcome, Com
     };
     let levels = levels(call)?;
     let first = request.split('.').next().unwrap_or_default();
+    if first_design::mapping(first).is_some() {
+        Missing::Documentation.check(context)?;
+    }
     let resource = mapping_for(first).map_err(CommandError::verbatim)?;
     let version = call.text("api-version");
     let info = &ResourceInfo { version: if version == "autoscaling/v1" { "v1" } else { resource.info().version }, ..*resource.info() };

@@ -124,7 +124,7 @@ fn get_subresource(context: &Context<'_>, call: &Call, found: &mut Found) -> Res
         return Err(CommandError::new("subresource cannot be used when bulk resources are specified"));
     }
     for info in &mut found.infos {
-        let is_scalable = matches!(info.resource, Resource::Deployments | Resource::ReplicaSets);
+        let is_scalable = matches!(info.resource.stored(), Resource::Deployments | Resource::ReplicaSets);
         let has_status =
             is_scalable || matches!(info.resource, Resource::Pods | Resource::Nodes | Resource::Namespaces | Resource::ResourceQuotas);
         match call.text("subresource") {

@@ -104,7 +104,7 @@ impl Watch {
         let resource = self.resource;
         let changes = match resource {
             Resource::Endpoints => self.changes_of_endpoints(context, changes),
-            _ => changes.iter().filter(|change| change.resource == resource && self.is_after_list(change)).cloned().collect(),
+            _ => changes.iter().filter(|change| change.resource == resource.stored() && self.is_after_list(change)).cloned().collect(),
         };
         for change in &changes {
             if let Some((object, event)) = self.watch_event(change) {

@@ -4,6 +4,7 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::find::{self, Info, Query};
 use crate::flags::Call;
+use rollscope_api::first_design::label_selector;
 use rollscope_api::go_text::quote;
 use rollscope_api::labels::label_selector_as_selector;
 use rollscope_api::pod::{Pod, PodPhase};
@@ -67,6 +68,7 @@ fn pods_of(context: &mut Context<'_>, call: &Call, info: &Info) -> Result<Vec<Rc
                 .collect());
         }
         Resource::Deployments | Resource::ReplicaSets => label_selector_as_selector(selector),
+        Resource::FirstDeployments | Resource::ReplicationControllers => label_selector_as_selector(label_selector(&info.object).as_ref()),
         Resource::Services => match selector.filter(|labels| !labels.string_map().is_empty()) {
             Some(labels) => label_selector_as_selector(Some(&Value::map([("matchLabels", labels.clone())]))),
             None => Err(format!("invalid service '{}': Service is defined without a selector", info.name)),

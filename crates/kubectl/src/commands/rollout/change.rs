@@ -6,6 +6,7 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields;
 use crate::find::Info;
+use crate::first_design::Missing;
 use crate::flags::Call;
 use crate::outcome::Outcome;
 use crate::output::print_result;
@@ -26,6 +27,7 @@ struct Change {
 
 /// Runs `kubectl rollout pause`. Models `RunPause`.
 pub(crate) fn pause(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
+    Missing::Pause.check(context)?;
     let edit = |object: &mut Value, _: &str| {
         if fields::flag(object, &["spec", "paused"]) {
             return Err("is already paused");
@@ -38,6 +40,7 @@ pub(crate) fn pause(context: &mut Context<'_>, call: &Call) -> Result<Outcome, C
 
 /// Runs `kubectl rollout resume`. Models `RunResume`.
 pub(crate) fn resume(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
+    Missing::Resume.check(context)?;
     let edit = |object: &mut Value, _: &str| {
         if !fields::flag(object, &["spec", "paused"]) {
             return Err("is not paused");
@@ -82,7 +85,7 @@ fn run(context: &mut Context<'_>, call: &Call, change: &Change) -> Result<Outcom
 fn change_one(context: &mut Context<'_>, call: &Call, info: &Info, change: &Change) -> Result<(), CommandError> {
     let now = context.cluster.now().api().to_string();
     let mut after = info.object.clone();
-    let edited = if info.resource == Resource::Deployments { (change.edit)(&mut after, &now) } else { Err(change.not_supported) };
+    let edited = if info.resource.stored() == Resource::Deployments { (change.edit)(&mut after, &now) } else { Err(change.not_supported) };
     edited.map_err(|reason| {
         let error = CommandError::new(format!("error: {} {} {reason}", info.resource.info().group_resource(), quote(&info.name)));
         match reason.starts_with("can't") {

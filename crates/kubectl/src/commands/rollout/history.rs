@@ -6,6 +6,7 @@ use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields;
 use crate::find::Info;
+use crate::first_design::Missing;
 use crate::flags::Call;
 use crate::outcome::Outcome;
 use crate::output::{Printer, print_object};
@@ -18,6 +19,7 @@ use rollscope_cluster::object::Resource;
 use std::collections::BTreeMap;
 
 pub(crate) fn history(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
+    Missing::History.check(context)?;
     let revision = call.int_or("revision", 0);
     if revision < 0 {
         return Err(CommandError::new(format!("revision must be a positive integer: {revision}")));

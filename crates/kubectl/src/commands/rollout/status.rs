@@ -5,6 +5,7 @@ use super::objects;
 use crate::context::Context;
 use crate::error::CommandError;
 use crate::fields::{items, number, text};
+use crate::first_design::Missing;
 use crate::flags::Call;
 use crate::outcome::{Outcome, WaitingCommand};
 use crate::replica_sets::revision;
@@ -40,6 +41,9 @@ pub(crate) fn status(context: &mut Context<'_>, call: &Call) -> Result<Outcome, 
     if revision < 0 {
         return Err(CommandError::new(format!("revision must be a positive integer: {revision}")));
     }
+    if revision > 0 {
+        Missing::History.check(context)?;
+    }
     let mut found = objects(context, call)?;
     let errors = found.take_errors();
     if found.infos.is_empty() && errors.is_empty() {
@@ -58,6 +62,15 @@ pub(crate) fn status(context: &mut Context<'_>, call: &Call) -> Result<Outcome, 
     wait.check_next(context)
 }
 
+/// The status of the first design does not tell whether it is up to date, so this reads the counts that the server keeps to itself.
+fn with_all_counts(object: &Object) -> Value {
+    let mut object = object.clone();
+    if object.metadata().is_first_design {
+        object.metadata_mut().is_first_design = false;
+    }
+    object.to_value()
+}
+
 impl StatusWait {
     /// Returns the time when `--timeout` ends the command.
     pub(crate) fn deadline(&self) -> Option<SimTime> {
@@ -74,9 +87,9 @@ impl StatusWait {
             return self.check_next(context);
         }
         let watched = key(&namespace, &name);
-        for change in changes.iter().filter(|change| change.resource == resource && *change.key() == watched) {
+        for change in changes.iter().filter(|change| change.resource == resource.stored() && *change.key() == watched) {
             let status = match &change.new {
-                Some(object) => self.status(context.cluster.release(), resource, &object.to_value()),
+                Some(object) => self.status(context.cluster.release(), resource, &with_all_counts(object)),
                 None => Err(CommandError::new("object has been deleted")),
             };
             if self.print(context, status) {
@@ -89,7 +102,7 @@ impl StatusWait {
     /// Prints the status of the next objects, until one of them is still in progress.
     fn check_next(mut self, context: &mut Context<'_>) -> Result<Outcome, CommandError> {
         while let Some((resource, namespace, name)) = self.queue.front().cloned() {
-            let object = context.cluster.store().get(resource, &key(&namespace, &name)).map(Object::to_value);
+            let object = context.cluster.store().get(resource, &key(&namespace, &name)).map(with_all_counts);
             self.deadline = self.timeout.map(|timeout| context.cluster.now() + timeout);
             let status = match object {
                 Some(object) => self.status(context.cluster.release(), resource, &object),
@@ -119,7 +132,7 @@ impl StatusWait {
 
     /// Models `DeploymentStatusViewer.Status`.
     fn status(&self, release: Release, resource: Resource, object: &Value) -> Result<Status, CommandError> {
-        if resource != Resource::Deployments {
+        if resource.stored() != Resource::Deployments {
             return Err(CommandError::new(format!("no status viewer has been implemented for {}", resource.info().group_kind())));
         }
         let name = quote(text(object, &["metadata", "name"]));

@@ -9,6 +9,7 @@ use crate::dry_run::DryRun;
 use crate::error::CommandError;
 use crate::fields;
 use crate::find::{self, Info};
+use crate::first_design::Missing;
 use crate::flags::Call;
 use crate::outcome::Outcome;
 use crate::output::print_result;
@@ -33,6 +34,7 @@ const OWN_ANNOTATIONS: [&str; 6] = [
 
 /// Runs `kubectl rollout undo`. Models `RunUndo`.
 pub(crate) fn undo(context: &mut Context<'_>, call: &Call) -> Result<Outcome, CommandError> {
+    Missing::Undo.check(context)?;
     let dry_run = DryRun::from_call(call)?;
     let mut found = objects(context, call)?;
     let mut errors = found.take_errors();

@@ -4,7 +4,7 @@ use super::{Fill, Row, RowBar, RowKind};
 use crate::deployment_view::ReplicaSetView;
 use crate::format::{clock, decimal};
 use crate::requests::{Loss, service_of};
-use crate::rollout::{hue, owner_key, version};
+use crate::rollout::{deployment_of, hue, version};
 use rollscope_api::deployment::Deployment;
 use rollscope_cluster::apiserver::store::key;
 use rollscope_cluster::cluster::Cluster;
@@ -76,7 +76,8 @@ fn bars(cluster: &Cluster, d: &Deployment, flow: &Flow, language: Language) -> V
     let mut add = |count, fill, text| bars.push(RowBar { from: bars.last().map_or(0, |bar| bar.from + bar.count), count, fill, text });
     let serving = flow.pods.iter().filter(|(_, answer, _)| *answer == Answer::Serves);
     let serving = serving.map(|(name, _, pods)| (cluster.store().replica_set(&key(&d.metadata.namespace, name)), *pods));
-    let mut serving: Vec<_> = serving.map(|(rs, pods)| (rs, rs.and_then(|rs| owner_key(&rs.metadata)).unwrap_or_default(), pods)).collect();
+    let mut serving: Vec<_> =
+        serving.map(|(rs, pods)| (rs, rs.and_then(|rs| deployment_of(cluster, rs)).unwrap_or_default(), pods)).collect();
     // As in the ruler, the newest version comes first.
     serving.sort_by_key(|(rs, owner, _)| (*owner != d.metadata.key(), std::cmp::Reverse(rs.map(|rs| rs.metadata.uid))));
     for (rs, owner, pods) in &serving {
@@ -86,7 +87,7 @@ fn bars(cluster: &Cluster, d: &Deployment, flow: &Flow, language: Language) -> V
             Some(version) => format!("{version} ({})", owner.rsplit('/').next().unwrap_or_default()),
             None => language.say("others", &[]),
         };
-        add(*pods, rs.filter(|_| is_own).map_or(Fill::Plain, |rs| Fill::Hue(hue(&rs.metadata))), format!("{name} · {share}/s"));
+        add(*pods, rs.filter(|_| is_own).map_or(Fill::Plain, |rs| Fill::Hue(hue(cluster, &rs.metadata))), format!("{name} · {share}/s"));
     }
     let failing = flow.endpoints().max(1) - serving.iter().map(|(.., pods)| pods).sum::<u32>();
     if failing > 0 && flow.requests_per_second > 0 {

@@ -8,6 +8,7 @@ use rollscope_playground::failures::{Failure, ImageFailure, Injection, PodAction
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::scenario::{format_duration, parse_injection};
 use rollscope_playground::view::LoadDial;
+use rollscope_playground::view::SetKind;
 use rollscope_words::key;
 
 /// Says what a failure does, or what is the case from now on. `target` is the label of its Pods or its Secret.
@@ -132,7 +133,7 @@ pub(super) fn active_failure(failure: Failure, branch: &Branch, draft: &Manifest
         Failure::Quota(key, None) => tf("Quota {}", &[&key.rsplit('/').next().unwrap_or(key)]),
         Failure::Pods(pods, _) => tf("{} not ready", &[&count_word(pods.count)]),
     };
-    ActiveFailure { text, note: caveat(&failure), failure }
+    ActiveFailure { text: SetKind::of(branch.cluster().release()).reword(text), note: caveat(&failure), failure }
 }
 
 /// Says what lifting a failure does not do, or not at once.
