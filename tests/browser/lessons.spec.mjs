@@ -104,7 +104,7 @@ test("a lesson by keyboard: nothing gives the answer away, a wrong bet names the
 test("the list shows the progress, which a reload keeps", async (t) => {
   const page = await openPage(t, site, { ...DESKTOP, path: "#lessons" });
   await list(page).waitFor();
-  assert.equal(await list(page).locator(".pick").count(), 45);
+  assert.equal(await list(page).locator(".pick").count(), 46);
   assert.deepEqual(await axe(page), []);
   await screenshot(page, "lessons-list");
   await list(page).getByRole("link", { name: /^Does an update add a Pod first/ }).click();

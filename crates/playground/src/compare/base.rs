@@ -14,7 +14,7 @@ use crate::rollout::deployment_of_pod;
 use crate::scenario::{FirstView, Scenario};
 use crate::series::is_over;
 use rollscope_api::hint::Hint;
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
 use rollscope_api::value::Value;
 use rollscope_cluster::kubelet::{Delay, ImageBehaviour};
 use rollscope_cluster::time::SimTime;
@@ -175,7 +175,7 @@ impl Base {
             offer(key("type: Recreate").into(), key("all old Pods first"), "strategy=Recreate"),
             bounds("1", "0", key("one at a time")),
             bounds("100%", "0", key("all new Pods first")),
-            offer(Hint::new("minReadySeconds {}", &[&wait]), "", &format!("minReadySeconds={wait}")),
+            offer(Hint::new("minReadySeconds {}", &[&wait]), "", &format!("{}={wait}", self.min_ready_seconds_field())),
         ];
         let spec = d.and_then(|d| d.to_value().get("spec").cloned());
         let is_so = |it: &Variation| matches!((it, &spec), (Variation::Field(path, value), Some(spec)) if has_field(spec, path, value));
@@ -191,6 +191,10 @@ impl Base {
         let others = Release::ALL.into_iter().filter(|release| *release != self.scenario.config.release);
         offers.extend(others.map(|it| Offer { label: it.to_string().into(), note: "", variations: vec![Variation::Release(it)] }));
         offers
+    }
+
+    fn min_ready_seconds_field(&self) -> &'static str {
+        if self.scenario.config.release.has(Fact::FirstDesign) { "spec.strategy.rollingUpdate.minReadySeconds" } else { "minReadySeconds" }
     }
 
     /// Returns a `minReadySeconds` within the progress deadline and, unless they are very young, the age of the old Pods.
