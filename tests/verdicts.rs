@@ -1,6 +1,7 @@
 //! Explains dumps of simulated clusters, and compares each answer with what the simulation went on to do.
 
 use crate::files;
+use rollscope_api::meta::object_key;
 use rollscope_api::time::Time;
 use rollscope_api::value::{Data, Value};
 use rollscope_cluster::cluster::{Cluster, ClusterConfig};
@@ -190,7 +191,7 @@ fn an_experiment_starts_from_the_objects_as_they_are_and_begins_no_rollout() {
         for given in snapshot.source.iter().filter(|it| ["Deployment", "ReplicaSet", "Pod", "Node"].contains(&it.text("kind"))) {
             let (resource, metadata) =
                 (Resource::of_kind(given.text("kind")).expect("it is served"), given.get("metadata").expect("it has some"));
-            let key = rollscope_api::meta::object_key(metadata.text("namespace"), metadata.text("name"));
+            let key = object_key(metadata.text("namespace"), metadata.text("name"));
             let stored = store.get(resource, &key).unwrap_or_else(|| panic!("{name}: {key} is missing")).to_value();
             for field in ["uid", "creationTimestamp", "resourceVersion", "labels", "ownerReferences"] {
                 assert_eq!(stored.at_path(&["metadata", field]), metadata.get(field), "{name}: {key}: {field}");

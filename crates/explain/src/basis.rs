@@ -4,6 +4,7 @@ use crate::course::Course;
 use crate::text::shell_line;
 use crate::verdict::revision_of;
 use crate::{Case, Cause, CauseKind, Fix};
+use rollscope_api::pod::Pod;
 use rollscope_cluster::kubelet::Delay;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::references;
@@ -121,7 +122,10 @@ impl Case<'_> {
                 command,
             });
         }
-        if (has(CauseKind::Unschedulable) || has(CauseKind::NotReady)) && self.snapshot.nodes().any(|node| is_stand_in(&node.metadata)) {
+        let may_be_lost = self.workload.pods.iter().any(|pod| self.looks_lost(pod));
+        if (has(CauseKind::Unschedulable) || has(CauseKind::NotReady) || may_be_lost)
+            && self.snapshot.nodes().any(|node| is_stand_in(&node.metadata))
+        {
             let sentence = self.say("The dump lacks nodes, so it does not show whether they are Ready and have room.", &[]);
             gaps.push(Gap { sentence, command: shell_line(&["kubectl", "get", "nodes", "-o", "yaml"]) });
         }
@@ -136,6 +140,13 @@ impl Case<'_> {
             });
         }
         gaps
+    }
+
+    /// The node controller only changes the condition Ready, and nobody ends a terminating Pod on a lost node.
+    fn looks_lost(self, pod: &Pod) -> bool {
+        let is_marked =
+            pod.status.condition("Ready").is_some_and(|ready| !ready.status && ready.reason.is_empty()) && !is_stand_in(&pod.metadata);
+        !pod.has_ended() && (is_marked || pod.metadata.deletion_timestamp.is_some_and(|end| end < self.snapshot.now))
     }
 
     fn lacking_objects(self, is_unknown: bool) -> Option<Gap> {

@@ -42,9 +42,11 @@ impl Case<'_> {
         let [shrinkage] = <[_; 1]>::try_from(shrink_old(deployment, replica_sets)).ok()?;
         let up = match &growth {
             DeploymentDecision::NewReplicaSetBlocked { size, .. } => {
-                self.say("The controller adds no Pod, because maxSurge allows {} in all.", &[&size.surge.as_ref()?.max_total_pods])
+                self.say("The controller adds no Pod, because there may be at most {} (maxSurge).", &[&size.surge.as_ref()?.max_total_pods])
             }
-            DeploymentDecision::NewReplicaSetAtSize { .. } => self.say("The new ReplicaSet already asks for all replicas.", &[]),
+            DeploymentDecision::NewReplicaSetAtSize { .. } => {
+                self.say("The controller has already given the new ReplicaSet all replicas.", &[])
+            }
             _ => return None,
         };
         let minimum = match &shrinkage {
@@ -53,7 +55,7 @@ impl Case<'_> {
             _ => return None,
         };
         let down =
-            self.say("No old Pod goes until another new one is available, because maxUnavailable demands {} available.", &[&minimum]);
+            self.say("It removes no old Pod until another new one is available, because the minimum is {} (maxUnavailable).", &[&minimum]);
         let rows = [growth, shrinkage].into_iter().flat_map(|decision| calculation(&decision, self.language));
         let calculation = rows.map(|row| CalculationRow { sum: plain(&row.sum), ..row }).collect();
         Some(Blocked { sentence: [up, down].join(self.language.word(" ")), calculation })

@@ -2,6 +2,7 @@
 
 use crate::{Case, Evidence};
 use rollscope_api::deployment::DeploymentStrategy;
+use rollscope_api::node::Node;
 use rollscope_api::pod::Pod;
 use rollscope_api::time::Time;
 use rollscope_cluster::controllers::Controller;
@@ -11,6 +12,7 @@ use rollscope_cluster::object::Resource;
 use rollscope_cluster::snapshot::messages::{ExceededQuota, NodeReason, missing_object};
 use rollscope_cluster::snapshot::{Crash, Symptom, is_stand_in, refusal_of};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CauseKind {
@@ -184,7 +186,7 @@ impl<'a> Case<'a> {
             [name] => self.say("The node {} is not Ready, with {} on it.", &[&name, &self.pod_count(self.lost_pods().count())]),
             _ => self.say("{} nodes are not Ready, with {} on them.", &[&names.len(), &self.pod_count(self.lost_pods().count())]),
         };
-        let of_node = |(name, node): (&str, &std::rc::Rc<rollscope_api::node::Node>)| {
+        let of_node = |(name, node): (&str, &Rc<Node>)| {
             let ready = node.condition("Ready")?;
             let text = self.say("Ready is {} since {}: {}", &[&ready.status, &self.when(ready.last_transition_time), &ready.message]);
             Some(Evidence::new("Node", name, &text))

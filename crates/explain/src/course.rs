@@ -7,7 +7,7 @@ use crate::verdict::revision_of;
 use crate::{Case, Cause, CauseKind};
 use rollscope_api::deployment::Deployment;
 use rollscope_api::limits::HORIZON;
-use rollscope_api::meta::ObjectMeta;
+use rollscope_api::meta::{ObjectMeta, object_key};
 use rollscope_api::replica_set::ReplicaSet;
 use rollscope_api::time::Time;
 use rollscope_api::value::Value;
@@ -19,7 +19,7 @@ use rollscope_cluster::controllers::deployment::conditions::{COMPLETE, PROGRESSI
 use rollscope_cluster::controllers::deployment::progress::{deadline_seconds, is_complete};
 use rollscope_cluster::kubelet::{Delay, Role};
 use rollscope_cluster::object::{Kind, Object, Resource};
-use rollscope_cluster::snapshot::{Snapshot, Workload, refusal_of};
+use rollscope_cluster::snapshot::{Snapshot, Symptom, Workload, refusal_of};
 use rollscope_cluster::time::SimTime;
 use rollscope_playground::command::Command;
 use rollscope_playground::simulation::{Done, Simulation};
@@ -117,12 +117,7 @@ impl Case<'_> {
         let may_help = |other: &&Rc<Workload>| {
             let is_near = needs_node || (needs_quota && other.deployment.metadata.namespace == self.workload.deployment.metadata.namespace);
             let placed = || other.pods.iter().filter(|pod| !pod.has_ended() && !pod.node_name.is_empty()).count() as i32;
-            let moves = || {
-                other
-                    .pods
-                    .iter()
-                    .all(|pod| self.snapshot.symptom(pod).is_none_or(|it| it == rollscope_cluster::snapshot::Symptom::Starting))
-            };
+            let moves = || other.pods.iter().all(|pod| self.snapshot.symptom(pod).is_none_or(|it| it == Symptom::Starting));
             is_near && !Rc::ptr_eq(other, self.workload) && placed() > other.deployment.spec.replicas && moves()
         };
         let companions = self.snapshot.workloads.iter().filter(may_help).take(MOST_COMPANIONS);
@@ -211,8 +206,7 @@ impl Trial {
 /// Returns whether a change is more than another attempt of a kubelet.
 fn note(change: &Change, cluster: &Cluster, courses: &mut BTreeMap<Key, Course>) -> bool {
     let now = cluster.now().api();
-    let owner =
-        |metadata: &ObjectMeta| metadata.controller_of().map(|owner| rollscope_api::meta::object_key(&metadata.namespace, &owner.name));
+    let owner = |metadata: &ObjectMeta| metadata.controller_of().map(|owner| object_key(&metadata.namespace, &owner.name));
     match (&change.old, &change.new) {
         (_, Some(Object::Deployment(deployment))) => {
             courses.get_mut(change.key()).into_iter().for_each(|course| course.follow(deployment, now))

@@ -8,6 +8,10 @@ use rollscope_api::value::Value;
 use rollscope_cluster::references::containers;
 use rollscope_cluster::snapshot::messages::{NodeReason, missing_object};
 use rollscope_cluster::snapshot::{Crash, Symptom, last_exit, statuses, unready_since};
+use std::fmt::Display;
+
+/// The Events that are no warnings and still worth quoting. The last three say whether a cluster autoscaler is adding a node.
+const TELLING: [&str; 4] = ["Killing", "TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evidence {
@@ -119,7 +123,7 @@ impl Case<'_> {
         };
         let mut evidence: Vec<Evidence> = status.iter().map(|text| Evidence::new("Pod", &pod.metadata.name, text)).collect();
         let mut quoted = vec!["BackOff", "FailedScheduling"];
-        for event in self.snapshot.events_of(pod).filter(|event| event.kind == "Warning" || event.reason == "Killing") {
+        for event in self.snapshot.events_of(pod).filter(|event| event.kind == "Warning" || TELLING.contains(&event.reason)) {
             let is_repeated = status.as_ref().is_some_and(|status| status.contains(event.message.trim_start_matches("Error: ")));
             if !quoted.contains(&event.reason) && !is_repeated && !event.message.starts_with("Error: ") && evidence.len() < Evidence::MOST {
                 let times = if event.count > 1 { format!(" (x{})", event.count) } else { String::new() };
@@ -138,7 +142,7 @@ impl Case<'_> {
             }
             (_, Some(exit)) => {
                 let (lasted, ended) = (exit.finished_at.0.saturating_sub(exit.started_at.0), self.when(exit.finished_at));
-                let values: [&dyn std::fmt::Display; 5] = [&status.restart_count, &exit.exit_code, &exit.reason, &lasted, &ended];
+                let values: [&dyn Display; 5] = [&status.restart_count, &exit.exit_code, &exit.reason, &lasted, &ended];
                 Some(self.say("Restarts: {}. The last run ended with exit code {} ({}) after {} s, at {}.", &values))
             }
             (_, None) => Some(format!("restartCount: {}", status.restart_count)),

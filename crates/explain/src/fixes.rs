@@ -7,9 +7,11 @@ use crate::{Case, Cause, CauseKind};
 use rollscope_api::deployment::DeploymentStrategy;
 use rollscope_api::pod::Pod;
 use rollscope_api::value::{Map, Value};
+use rollscope_cluster::controllers::autoscaler::AutoscalerSpec;
 use rollscope_cluster::controllers::deployment::bounds::Bounds;
 use rollscope_cluster::object::Resource;
 use rollscope_cluster::references::{self, Reference};
+use rollscope_cluster::resources::resource_list;
 use rollscope_cluster::snapshot::messages::{ExceededQuota, NodeReason};
 use rollscope_cluster::snapshot::{Symptom, is_stand_in};
 
@@ -147,7 +149,7 @@ impl Case<'_> {
         let lacking = deployment.spec.replicas.saturating_add(surge).saturating_sub(deployment.status.replicas).clamp(1, 10_000);
         let quota =
             self.snapshot.list_in(Resource::ResourceQuotas, &deployment.metadata.namespace).find(|it| it.metadata().name == name)?;
-        let used_now = rollscope_cluster::resources::resource_list(quota.as_unstructured()?.at_path(&["status", "used"]));
+        let used_now = resource_list(quota.as_unstructured()?.at_path(&["status", "used"]));
         let mut hard = Map::new();
         for (resource, each) in requested {
             let mut total = used.get(&resource).into_iter().chain(used_now.get(&resource)).max()?.clone();
@@ -199,7 +201,7 @@ impl Case<'_> {
         let fitting = Some(deployment.status.available_replicas).filter(|count| (1..deployment.spec.replicas).contains(count))?;
         let command = match self.snapshot.autoscaler_of(self.workload) {
             Some(autoscaler) => {
-                let least = rollscope_cluster::controllers::autoscaler::AutoscalerSpec::of(autoscaler)?.min_replicas().min(fitting);
+                let least = AutoscalerSpec::of(autoscaler)?.min_replicas().min(fitting);
                 let range = Value::map([("maxReplicas", Value::from(fitting)), ("minReplicas", Value::from(least))]);
                 self.patch(&format!("hpa/{}", autoscaler.metadata().name), "spec", range)
             }

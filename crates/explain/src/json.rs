@@ -1,6 +1,6 @@
 //! The answer for programs. docs/explain.md describes its keys.
 
-use crate::{Aftermath, Analysis, Cause, Effect, End, Verdict};
+use crate::{Aftermath, Analysis, Cause, Effect, End, Fix, Verdict};
 use rollscope_api::time::Time;
 use rollscope_api::value::{Map, Value};
 
@@ -25,7 +25,7 @@ pub fn report(analysis: &Analysis, verdicts: &[Verdict], then: Option<&Aftermath
 fn verdict(verdict: &Verdict) -> Value {
     let optional = |value: &Option<String>| value.as_deref().map(text).unwrap_or_default();
     let changes = verdict.changes.as_ref().map_or(&[][..], |changes| &changes.fields);
-    let fix = |fix: &crate::Fix| {
+    let fix = |fix: &Fix| {
         Value::map([
             ("label", text(&fix.label)),
             ("command", text(&fix.command)),

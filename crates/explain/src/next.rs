@@ -4,7 +4,7 @@ use crate::course::Course;
 use crate::text::excerpt;
 use crate::{Case, CauseKind};
 use rollscope_api::time::Time;
-use rollscope_cluster::controllers::deployment::conditions::{PROGRESSING, TIMED_OUT, find};
+use rollscope_cluster::controllers::deployment::conditions::TIMED_OUT;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Upcoming {
@@ -14,13 +14,9 @@ pub struct Upcoming {
 }
 
 impl Case<'_> {
-    /// Begins with the deadline if that has passed. `was_tried` says that a missing course is due to a limit of the simulation.
+    /// `was_tried` says that a missing course is due to a limit of the simulation.
     pub(crate) fn next(self, course: Option<&Course>, was_tried: bool) -> Vec<Upcoming> {
-        let status = &self.workload.deployment.status;
-        let passed = find(status, PROGRESSING).filter(|_| TIMED_OUT.holds(status)).map(|condition| condition.last_transition_time);
-        let mut timed =
-            Vec::from_iter(passed.map(|at| (at, self.say("The progress deadline passed. Kubernetes does not roll back by itself.", &[]))));
-        timed.extend(course.into_iter().flat_map(|course| self.milestones(course, passed.is_some())));
+        let mut timed = course.map(|course| self.milestones(course)).unwrap_or_default();
         timed.sort_by_key(|(at, _)| *at);
         let last = match course {
             Some(course) => self.ending(course),
@@ -31,7 +27,7 @@ impl Case<'_> {
         timed.chain(last.into_iter().map(|sentence| Upcoming { when: String::new(), sentence })).collect()
     }
 
-    fn milestones(self, course: &Course, has_timed_out: bool) -> Vec<(Time, String)> {
+    fn milestones(self, course: &Course) -> Vec<(Time, String)> {
         let (status, (lowest, lowest_at)) = (&self.workload.deployment.status, course.lowest);
         let deadline =
             self.say("The progress deadline passes, and kubectl rollout status fails. Kubernetes does not roll back by itself.", &[]);
@@ -46,7 +42,7 @@ impl Case<'_> {
             course.first_resize.map(resize),
             (lowest < status.available_replicas.min(course.replicas))
                 .then(|| (lowest_at, self.say("The available Pods fall to {}.", &[&lowest]))),
-            course.deadline_exceeded_at.filter(|_| !has_timed_out).map(|at| (at, deadline)),
+            course.deadline_exceeded_at.filter(|_| !TIMED_OUT.holds(status)).map(|at| (at, deadline)),
             course.end.completes_at.map(|at| (at, completion)),
         ]
         .into_iter()
@@ -60,6 +56,9 @@ impl Case<'_> {
             Course { end, .. } if end.completes => return Vec::new(),
             Course { flaps: true, .. } => self.say("Pods keep becoming Ready and failing again, until someone acts.", &[]),
             Course { is_moving: true, .. } => self.say("An hour later, the rollout is still under way.", &[]),
+            _ if course.first_resize.is_none() && *available == self.workload.deployment.status.available_replicas => {
+                self.say("It stays as it is, until someone acts.", &[])
+            }
             _ => self.say("It stays at {} of {} available Pods, until someone acts.", &[available, replicas]),
         };
         let is_known = || self.refusal().is_some() || self.causes().iter().any(|cause| cause.kind == CauseKind::Unschedulable);

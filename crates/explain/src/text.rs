@@ -3,6 +3,7 @@
 use crate::Case;
 use rollscope_api::time::Time;
 use rollscope_playground::view::duration;
+use std::cmp::Ordering;
 use std::fmt::Display;
 use std::time::Duration;
 
@@ -61,9 +62,9 @@ impl Case<'_> {
         let (date, clock) = text.trim_end_matches('Z').split_once('T').unwrap_or_default();
         let clock = if now.to_string().starts_with(date) { clock.to_string() } else { format!("{date} {clock}") };
         match time.cmp(&now) {
-            std::cmp::Ordering::Less => self.say("{} ({} ago)", &[&clock, &self.distance(time)]),
-            std::cmp::Ordering::Equal => self.say("{} (at once)", &[&clock]),
-            std::cmp::Ordering::Greater => self.say("{} (in {})", &[&clock, &self.distance(time)]),
+            Ordering::Less => self.say("{} ({} ago)", &[&clock, &self.distance(time)]),
+            Ordering::Equal => self.say("{} (at once)", &[&clock]),
+            Ordering::Greater => self.say("{} (in {})", &[&clock, &self.distance(time)]),
         }
     }
 }

@@ -28,7 +28,7 @@ pub struct Verdict {
     pub state: State,
     pub replicas: i32,
     pub available: i32,
-    /// Says how many Pods serve.
+    /// Says how many Pods serve, and whether the progress deadline has passed.
     pub summary: String,
     /// These three are read from the snapshot.
     pub causes: Vec<Cause>,
@@ -91,6 +91,10 @@ impl Case<'_> {
         let causes = self.causes();
         let part = causes.iter().all(|cause| cause.kind != CauseKind::Unknown).then(|| self.part(&causes));
         let course = part.as_ref().and_then(|start| Trial::of_part(start, None).into_course());
+        if let Some(at) = verdict.outlook.deadline_exceeded_at {
+            verdict.summary +=
+                &[self.language.word(" "), &self.say("The progress deadline passed {} ago.", &[&self.distance(at)])].concat();
+        }
         verdict.state = self.state(&causes, course.as_ref());
         (verdict.changes, verdict.blocked, verdict.next) = (self.changes(), self.blocked(), self.next(course.as_ref(), part.is_some()));
         if let Some((start, course)) = part.as_ref().zip(course.as_ref()) {
@@ -128,15 +132,16 @@ impl Case<'_> {
         let serving: Vec<&ReplicaSet> =
             self.workload.replica_sets.all().map(AsRef::as_ref).filter(|it| it.status.available_replicas > 0).collect();
         let share = |it: &&ReplicaSet| self.say("{0} of revision {1}", &[&it.status.available_replicas, &revision_of(it)]);
+        let shares = || self.language.list(&serving.iter().map(share).collect::<Vec<_>>());
         match serving[..] {
             _ if replicas == 0 && available == 0 => self.say("It is scaled to zero.", &[]),
             _ if available == 0 => self.say("0 of {} Pods are available: nothing serves.", &[&replicas]),
+            [_, ..] if available > replicas => {
+                self.say("{} Pods are available, more than the {} asked for: {}.", &[&available, &replicas, &shares()])
+            }
             [] => self.say("{} of {} Pods are available.", &[&available, &replicas]),
             [only] => self.say("{} of {} Pods are available, all of revision {}.", &[&available, &replicas, &revision_of(only)]),
-            _ => {
-                let shares: Vec<String> = serving.iter().map(share).collect();
-                self.say("{} of {} Pods are available: {}.", &[&available, &replicas, &self.language.list(&shares)])
-            }
+            _ => self.say("{} of {} Pods are available: {}.", &[&available, &replicas, &shares()]),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::ApiServer;
 use super::quota::pod_usage;
+use super::store::key;
 use crate::object::Resource;
 use crate::snapshot::messages::{ExceededQuota, missing_object};
 use crate::snapshot::{Snapshot, refusal_of};
@@ -50,7 +51,7 @@ impl ApiServer {
                 requested.entry(resource).and_modify(|requested| requested.sub(&amount));
             }
             requested.retain(|_, amount| amount.sign() > 0);
-            return self.usage.add_unseen(super::store::key(namespace, &name), &requested);
+            return self.usage.add_unseen(key(namespace, &name), &requested);
         }
         let is_simulated = missing_object(message).is_some()
             || (message.contains("must specify") && self.store.list_in(Resource::ResourceQuotas, namespace).count() > 0);

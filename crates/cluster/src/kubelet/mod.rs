@@ -108,7 +108,8 @@ impl Kubelets {
 
     /// Returns how containers of an image behave that start now.
     pub fn image_behaviour(&self, image: &str) -> ImageBehaviour {
-        ImageBehaviour::clone(&self.images.behaviour(image))
+        // Callers describe images with the result, and scenarios cannot say that a time was observed.
+        ImageBehaviour { is_observed: false, ..ImageBehaviour::clone(&self.images.behaviour(image)) }
     }
 
     /// Returns how a container behaves from its next start on. After a snapshot, this may depend on more than its image.

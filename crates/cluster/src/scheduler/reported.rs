@@ -14,7 +14,7 @@ use crate::references::claim_of;
 use crate::snapshot::messages::NodeReason;
 use crate::snapshot::{Snapshot, Symptom};
 use crate::time::SimTime;
-use ecow::EcoString;
+use ecow::{EcoString, EcoVec};
 use rollscope_api::meta::Uid;
 use rollscope_api::pod::{Pod, PodSpec};
 use std::collections::BTreeMap;
@@ -100,7 +100,7 @@ impl ReportedRefusal {
                 .iter()
                 .enumerate()
                 .filter(|(place, name)| is_as_large(name) && freed(*place) < candidate.needs.request(name).max(1));
-            let refusal = match short.map(|(_, name)| name.clone()).collect::<ecow::EcoVec<_>>() {
+            let refusal = match short.map(|(_, name)| name.clone()).collect::<EcoVec<_>>() {
                 lacking if !lacking.is_empty() => Refusal { lacking, ..Refusal::by(Filter::Room) },
                 _ if self.is_due_to_pods && freed(self.lacking.len()) > 0 || !self.lacking.is_empty() => continue,
                 _ => Refusal { is_due_to_pods: self.is_due_to_pods, ..Refusal::by(Filter::Reported) },

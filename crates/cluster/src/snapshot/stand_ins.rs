@@ -1,8 +1,8 @@
 //! Stand-ins for the ReplicaSets and Pods that a status counts and a snapshot lacks. Without them, the controllers would begin a rollout.
 
-use super::ASSUMED;
 use super::objects::derived_uid;
 use super::workload::Members;
+use super::{ASSUMED, is_stand_in};
 use crate::apiserver::store::key;
 use crate::controllers::deployment::annotations::{REVISION_ANNOTATION, note_sizes};
 use crate::controllers::deployment::conditions::{COMPLETE, PROGRESSING, find};
@@ -92,7 +92,7 @@ fn ensure_new(Members { deployment, replica_sets, pods }: &mut Members) {
     let revision = deployment.metadata.annotation(REVISION_ANNOTATION);
     let is_new = |it: &ReplicaSet| match named {
         Some(name) => it.metadata.name == name,
-        None if super::is_stand_in(&it.metadata) => it.spec.template.spec == spec.template.spec,
+        None if is_stand_in(&it.metadata) => it.spec.template.spec == spec.template.spec,
         None => is_current && revision.is_some() && it.metadata.annotation(REVISION_ANNOTATION) == revision,
     };
     let index = replica_sets.iter().position(is_new).unwrap_or_else(|| {
@@ -116,7 +116,7 @@ fn make_new(replica_set: &mut ReplicaSet, deployment: &Deployment) {
         .into_iter()
         .for_each(|hash| template.metadata.label(POD_TEMPLATE_HASH, hash));
     replica_set.spec.template = Rc::new(template);
-    if !super::is_stand_in(&replica_set.metadata) {
+    if !is_stand_in(&replica_set.metadata) {
         return;
     }
     replica_set.metadata.annotate(REVISION_ANNOTATION, revision_of(deployment).to_string());

@@ -9,9 +9,11 @@ use super::start::{BackOff, StartError};
 use super::worker::{Shown, State};
 use crate::kubelet::images::Images;
 use crate::kubelet::{Delay, Exit, Host, ImageBehaviour};
+use crate::references::containers;
 use crate::snapshot::{Snapshot, Symptom, bound_at, has_sandbox, is_stand_in, statuses};
 use crate::time::SimTime;
 use rollscope_api::pod::{ContainerState, ContainerStatus, Pod, Terminated};
+use rollscope_api::value::Value;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -77,8 +79,8 @@ impl DetailedPods {
     }
 }
 
-fn names(spec: &rollscope_api::value::Value) -> impl Iterator<Item = &str> {
-    crate::references::containers(spec).map(|container| container.text("name"))
+fn names(spec: &Value) -> impl Iterator<Item = &str> {
+    containers(spec).map(|container| container.text("name"))
 }
 
 impl Container {
