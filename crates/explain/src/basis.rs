@@ -34,6 +34,7 @@ impl Case<'_> {
         );
         let is_leaving =
             self.workload.pods.iter().any(|pod| pod.metadata.deletion_timestamp.is_some() && self.snapshot.lost_node_of(pod).is_none());
+        let is_owned = self.workload.deployment.metadata.controller_of().is_some();
         let conditional = [
             (has(CauseKind::NodeLost), self.language.word("Lost nodes stay lost.")),
             (
@@ -42,7 +43,19 @@ impl Case<'_> {
             ),
             (
                 has(CauseKind::Quota) && starts_pods,
-                self.language.word("A refused Pod is tried again at once. A real controller may wait up to 17 minutes."),
+                self.language.word("The delay before a refused Pod is tried again starts anew. The real one may already be 17 minutes."),
+            ),
+            (
+                self.refusal().is_some() && !has(CauseKind::Quota),
+                self.language.word("Pods like the refused one are refused too, as long as the reason lasts."),
+            ),
+            (
+                has(CauseKind::NotReady) && course.end.completes,
+                self.language.word("A Pod that is not ready and may still be starting becomes Ready soon."),
+            ),
+            (
+                is_owned && !fixes.is_empty(),
+                self.language.word("The owner of the Deployment lets a change stand. An operator usually reverts it."),
             ),
             (is_leaving, self.language.word("A terminating Pod is gone at the end of its grace period.")),
             (
@@ -65,6 +78,9 @@ impl Case<'_> {
         match &finding.scope {
             Scope::Image(image) if is_failure => {
                 Some(self.say("The image {} keeps failing, in any revision. Other images work.", &[image]))
+            }
+            Scope::ImageWithin(image, _) => {
+                Some(self.say("The image {} keeps running out of memory at this limit. Any higher one is enough.", &[image]))
             }
             Scope::Template(spec) if is_failure => {
                 let revision =
@@ -162,7 +178,7 @@ impl Case<'_> {
         let pod = format!("pod/{pod}");
         let (sentence, command) = match symptom {
             Symptom::Crashes { container, .. } => (
-                self.say("Only the log of its last run can tell why {} fails.", &[container]),
+                self.say("The log of the last run of {} may tell more.", &[container]),
                 self.kubectl(&["logs", &pod, "-c", container, "--previous"]),
             ),
             Symptom::NotReady { container: Some(container) } => {

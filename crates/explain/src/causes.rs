@@ -166,7 +166,11 @@ impl<'a> Case<'a> {
         let message = self.refusal()?;
         let evidence = vec![Evidence::new("Deployment", &self.workload.deployment.metadata.name, &format!("{REPLICA_FAILURE}: {message}"))];
         if let Some(quota) = ExceededQuota::read(message) {
-            return Some(Cause::new(CauseKind::Quota, self.say("The quota {} has no room for another Pod.", &[&quota.name]), evidence));
+            return Some(Cause::new(
+                CauseKind::Quota,
+                self.say("The ResourceQuota {} has no room for another Pod.", &[&quota.name]),
+                evidence,
+            ));
         }
         let sentence = match missing_object(message) {
             Some(object) => {
@@ -227,7 +231,7 @@ impl<'a> Case<'a> {
             true if deployment.status == Default::default() => {
                 self.say("The Deployment has no status: this may be a manifest, not a dump.", &[])
             }
-            true => self.say("The dump does not tell why Pods are lacking.", &[]),
+            true => self.say("The dump does not tell why it is not complete.", &[]),
             false => self.say("The Deployment lacks containers or a selector for them, so it cannot be simulated.", &[]),
         };
         let condition = find(&deployment.status, PROGRESSING).map(|it| format!("{}: {}", it.reason, it.message));

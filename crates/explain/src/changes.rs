@@ -93,7 +93,18 @@ fn show(path: &str, value: &Value) -> String {
         return "***".to_string();
     }
     hide_variables(&mut value);
-    excerpt(&value.as_str().map_or_else(|| value.to_json(), str::to_string))
+    excerpt(&hide_passwords(&value.as_str().map_or_else(|| value.to_json(), str::to_string)))
+}
+
+/// Hides `--password=…`, and the user and password in a URL.
+fn hide_passwords(text: &str) -> String {
+    let hide = |piece: &str| {
+        let word = piece.trim_end_matches([' ', '"']);
+        let address = word.split_once("://").and_then(|(scheme, rest)| Some(format!("{scheme}://***@{}", rest.rsplit_once('@')?.1)));
+        let flag = word.split_once('=').filter(|(name, _)| CONFIDENTIAL.iter().any(|it| name.to_uppercase().contains(it)));
+        flag.map(|(name, _)| format!("{name}=***")).or(address).map_or_else(|| piece.to_string(), |hidden| hidden + &piece[word.len()..])
+    };
+    text.split_inclusive([' ', '"']).map(hide).collect()
 }
 
 /// Leaves only the names of the variables in a container that is shown as a whole.

@@ -73,6 +73,7 @@ pub(crate) struct Course {
     /// The scheduler's message about a Pod that has no node at the end, or the API server's about one that it refuses.
     pub(crate) obstacle: Option<String>,
     was_complete: bool,
+    incomplete_at: Option<Time>,
 }
 
 /// A cluster at the time of its snapshot.
@@ -241,7 +242,11 @@ impl Course {
 
     fn follow(&mut self, deployment: &Deployment, now: Time) {
         let (status, is_complete) = (&deployment.status, is_complete(deployment, &deployment.status));
-        if is_complete && !self.was_complete {
+        // Scaling down makes a Deployment incomplete only within an instant.
+        if self.was_complete && !is_complete {
+            self.incomplete_at = Some(now);
+        }
+        if is_complete && !self.was_complete && self.incomplete_at != Some(now) {
             self.end.completes_at = Some(now);
         }
         self.was_complete = is_complete;

@@ -11,7 +11,7 @@ use rollscope_cluster::snapshot::{Crash, Symptom, last_exit, statuses, unready_s
 use std::fmt::Display;
 
 /// The Events that are no warnings and still worth quoting. The last three say whether a cluster autoscaler is adding a node.
-const TELLING: [&str; 4] = ["Killing", "TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
+const TELLING: [&str; 5] = ["Killing", "Pulling", "TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evidence {
@@ -46,7 +46,7 @@ impl Case<'_> {
                 Some(claim) => missing(claim.resource.info().kind, &claim.name),
                 None => {
                     let reasons: Vec<String> = NodeReason::all_in(message).iter().map(|reason| self.node_reason(reason)).collect();
-                    self.say("No node takes {}: {}.", &[&pods, &self.language.list(&reasons)])
+                    self.say("{} cannot be placed on any node: {}.", &[&pods, &self.language.list(&reasons)])
                 }
             },
             Symptom::PullFails { container } => self.say("{} cannot pull the image {}.", &[&pods, &spec_of(pod, container).text("image")]),
@@ -123,6 +123,9 @@ impl Case<'_> {
         };
         let mut evidence: Vec<Evidence> = status.iter().map(|text| Evidence::new("Pod", &pod.metadata.name, text)).collect();
         let mut quoted = vec!["BackOff", "FailedScheduling"];
+        if *symptom != (Symptom::NotReady { container: None }) {
+            quoted.push("Pulling");
+        }
         for event in self.snapshot.events_of(pod).filter(|event| event.kind == "Warning" || TELLING.contains(&event.reason)) {
             let is_repeated = status.as_ref().is_some_and(|status| status.contains(event.message.trim_start_matches("Error: ")));
             if !quoted.contains(&event.reason) && !is_repeated && !event.message.starts_with("Error: ") && evidence.len() < Evidence::MOST {
@@ -130,6 +133,11 @@ impl Case<'_> {
                 evidence.push(Evidence::new("Event", &format!("{}{times}", event.reason), &event.message));
                 quoted.push(event.reason);
             }
+        }
+        let is_tainted = matches!(symptom, Symptom::Unschedulable(message) if NodeReason::all_in(message).contains(&NodeReason::Taint));
+        if let Some(node) = self.snapshot.nodes().find(|node| is_tainted && !node.is_ready()) {
+            let text = node.condition("Ready").map(|ready| format!("Ready={}: {}", ready.status, ready.message));
+            evidence.extend(text.map(|text| Evidence::new("Node", &node.metadata.name, &text)));
         }
         evidence
     }

@@ -6,6 +6,7 @@ use crate::verdict::revision_of;
 use crate::{Case, Cause, CauseKind};
 use rollscope_api::deployment::DeploymentStrategy;
 use rollscope_api::pod::Pod;
+use rollscope_api::quantity::{Format, Quantity};
 use rollscope_api::value::{Map, Value};
 use rollscope_cluster::controllers::autoscaler::AutoscalerSpec;
 use rollscope_cluster::controllers::deployment::bounds::Bounds;
@@ -13,7 +14,7 @@ use rollscope_cluster::object::Resource;
 use rollscope_cluster::references::{self, Reference};
 use rollscope_cluster::resources::resource_list;
 use rollscope_cluster::snapshot::messages::{ExceededQuota, NodeReason};
-use rollscope_cluster::snapshot::{Symptom, is_stand_in};
+use rollscope_cluster::snapshot::{Crash, Symptom, is_stand_in, memory_limit};
 
 const MOST_FIXES: usize = 3;
 /// The most Pods or nodes that one command names.
@@ -72,7 +73,11 @@ impl Case<'_> {
         };
         let lacks_room =
             has(CauseKind::Quota) || self.symptoms().any(waits_for_pods) || (unaided.obstacle.is_some() && !has(CauseKind::Other));
-        all.extend([self.create_missing(), self.raise_quota(), self.uncordon(causes), self.replace_unready_pods()].into_iter().flatten());
+        all.extend(
+            [self.create_missing(), self.raise_memory_limit(), self.raise_quota(), self.uncordon(causes), self.replace_unready_pods()]
+                .into_iter()
+                .flatten(),
+        );
         let [one_by_one, recreate] = if lacks_room { self.make_room() } else { [None, None] };
         all.extend(one_by_one.into_iter().chain(self.undo()).chain(recreate));
         all.extend(self.scale_down().filter(|_| lacks_room));
@@ -129,16 +134,30 @@ impl Case<'_> {
                 let data: Map = missing.keys.iter().map(|key| (key.to_string(), Value::from(PLACEHOLDER))).collect();
                 return Some(self.patch(&format!("{}/{}", kind[0], missing.name), field, Value::from(data)));
             }
-            let literals: Vec<String> = wanted.keys.iter().map(|key| format!("--from-literal={key}={PLACEHOLDER}")).collect();
+            let keys =
+                wanted.keys.iter().map(|key| key.as_str()).chain((wanted.keys.is_empty() && !field.is_empty()).then_some(PLACEHOLDER));
+            let literals: Vec<String> = keys.map(|key| format!("--from-literal={key}={PLACEHOLDER}")).collect();
             Some(self.kubectl(&[&["create"], kind, &[&missing.name], &literals.iter().map(String::as_str).collect::<Vec<_>>()].concat()))
         };
         let missing = self.snapshot.missing_objects(self.workload);
         let commands: Vec<String> = missing.iter().filter_map(create).collect();
         let label = match missing.iter().all(|it| it.resource == Resource::ServiceAccounts) {
             true => self.say("Create what is missing", &[]),
-            false => self.say("Create what is missing, with your own values", &[]),
+            false => self.say("Add what is missing, with your own values in place of CHANGE-ME", &[]),
         };
         (!commands.is_empty()).then(|| (label, commands.join(" && ")))
+    }
+
+    fn raise_memory_limit(self) -> Option<Candidate> {
+        let container = self.symptoms().find_map(|(_, symptom)| match symptom {
+            Symptom::Crashes { container, how: Crash::OutOfMemory } => Some(container),
+            _ => None,
+        })?;
+        let limit =
+            Quantity::new(memory_limit(&self.workload.deployment.spec.template.spec, &container)?.saturating_mul(2), Format::BinarySI)
+                .canonical();
+        let command = self.kubectl(&["set", "resources", &self.target(), "-c", &container, &format!("--limits=memory={limit}")]);
+        Some((self.say("Double the memory limit, if {} is enough", &[&limit]), command))
     }
 
     /// Makes room for all Pods that the Deployment may have at once, beyond those that it has.
@@ -207,6 +226,6 @@ impl Case<'_> {
             }
             None => self.kubectl(&["scale", &self.target(), &format!("--replicas={fitting}")]),
         };
-        Some((self.say("Make do with {}", &[&self.pod_count(fitting as usize)]), command))
+        Some((self.say("Scale down to {}", &[&self.pod_count(fitting as usize)]), command))
     }
 }

@@ -35,8 +35,9 @@ impl Case<'_> {
             true => self.say("All Pods are available again.", &[]),
             false => self.say("The rollout is complete.", &[]),
         };
-        let resize =
-            |(at, revision, size): (Time, i64, i32)| (at, self.say("The controller scales revision {} to {}.", &[&revision, &size]));
+        let resize = |(at, revision, size): (Time, i64, i32)| {
+            (at, self.say("The controller sets the replicas of revision {} to {}.", &[&revision, &size]))
+        };
         [
             course.first_eviction.map(|at| (at, self.say("Pods on lost nodes begin to be evicted, because their toleration ends.", &[]))),
             course.first_resize.map(resize),
@@ -73,8 +74,8 @@ impl Case<'_> {
         let (lowest, before) = (course.lowest.0, self.workload.deployment.status.available_replicas);
         let result = match course.end.completes_at {
             _ if course.is_deleted => return self.say("The Deployment is deleted.", &[]),
-            Some(at) if at > self.snapshot.now => self.say("Complete after {}.", &[&self.distance(at)]),
-            _ if course.end.completes => self.say("Complete at once.", &[]),
+            Some(at) if at > self.snapshot.now => self.say("It then completes in {}.", &[&self.distance(at)]),
+            _ if course.end.completes => self.say("It then completes at once.", &[]),
             _ if course.is_moving => self.say("An hour later, the rollout is still under way.", &[]),
             _ if course.flaps => self.say("Does not complete: Pods keep failing.", &[]),
             _ => self.say("Does not complete: it stays at {} of {} available Pods.", &[&course.available, &course.replicas]),

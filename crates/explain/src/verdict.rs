@@ -134,6 +134,7 @@ impl Case<'_> {
         let share = |it: &&ReplicaSet| self.say("{0} of revision {1}", &[&it.status.available_replicas, &revision_of(it)]);
         let shares = || self.language.list(&serving.iter().map(share).collect::<Vec<_>>());
         match serving[..] {
+            _ if self.workload.deployment.status == Default::default() => self.say("It has no status yet.", &[]),
             _ if replicas == 0 && available == 0 => self.say("It is scaled to zero.", &[]),
             _ if available == 0 => self.say("0 of {} Pods are available: nothing serves.", &[&replicas]),
             [_, ..] if available > replicas => {

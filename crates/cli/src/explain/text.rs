@@ -25,7 +25,7 @@ pub(super) fn report(analysis: &Analysis, verdicts: &[Verdict], then: Option<&Af
     }
     complete.iter().for_each(|verdict| page.headline(verdict));
     if verdicts.is_empty() {
-        page.line(0, PLAIN, "The dump has no Deployment. Take it in their namespace (-n NAME), or in all (-A):");
+        page.line(0, PLAIN, "No Deployment could be read. If the dump has none, take it again with -n NAMESPACE or -A:");
         page.line(2, TO_COPY, COMMAND);
     }
     if !complete.is_empty() && (then.is_some() || !others.is_empty()) {

@@ -10,17 +10,36 @@ use ecow::EcoString;
 use rollscope_api::errors::ApiError;
 use rollscope_api::pod::{Pod, PodSpec};
 use rollscope_api::replica_set::ReplicaSet;
+use rollscope_api::value::{Data, Value};
 use std::rc::Rc;
 
 /// The names of new Pods begin in the middle of their range, away from those that a simulated cluster has given.
 const FIRST_NAME: u64 = 7_000_000;
 
-/// A refusal by something that is not simulated, such as a webhook. It holds for all Pods with the same spec.
+/// A refusal by something that is not simulated, such as a webhook.
 #[derive(Debug)]
 pub(super) struct ReportedRefusal {
     namespace: EcoString,
     spec: Rc<PodSpec>,
     message: EcoString,
+}
+
+impl ReportedRefusal {
+    /// A webhook that cannot be reached refuses everything. Another image only helps against a refusal that names the image.
+    fn applies_to(&self, spec: &PodSpec) -> bool {
+        let without_images = |spec: &PodSpec| {
+            let mut spec = spec.value().clone();
+            if let Data::List(containers) = &mut spec.entry("containers").data {
+                containers.iter_mut().for_each(|container| container.set("image", Value::null()));
+            }
+            spec
+        };
+        let names_image =
+            self.spec.containers().iter().any(|it| self.message.contains(it.image.as_str())) || self.message.contains("image");
+        self.message.contains("failed calling webhook")
+            || *self.spec == *spec
+            || (!names_image && without_images(&self.spec) == without_images(spec))
+    }
 }
 
 impl ApiServer {
@@ -36,7 +55,7 @@ impl ApiServer {
 
     /// Fails with Forbidden.
     pub(super) fn repeat_refusal(&self, pod: &Pod) -> Result<(), ApiError> {
-        let refusal = self.reported_refusals.iter().find(|it| it.namespace == pod.metadata.namespace && it.spec == pod.spec);
+        let refusal = self.reported_refusals.iter().find(|it| it.namespace == pod.metadata.namespace && it.applies_to(&pod.spec));
         refusal.map_or(Ok(()), |it| Err(ApiError { message: it.message.to_string(), ..ApiError::forbidden("pods", "", "") }))
     }
 

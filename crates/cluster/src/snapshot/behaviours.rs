@@ -3,8 +3,9 @@
 use super::symptom::{initial_delay_seconds, last_exit, statuses, unready_since};
 use super::{Crash, Snapshot, Symptom, Workload};
 use crate::controllers::deployment::annotations::revision;
-use crate::kubelet::{Delay, Exit, ImageBehaviour};
+use crate::kubelet::{Delay, Exit, ImageBehaviour, Probe, ProbeKind};
 use crate::references::containers;
+use crate::resources::resource_list;
 use ecow::EcoString;
 use rollscope_api::pod::{ContainerState, Pod, PodSpec};
 use rollscope_api::replica_set::ReplicaSet;
@@ -15,6 +16,8 @@ use std::time::Duration;
 
 /// A Pod that became Ready later than this has probably been Ready before.
 const LONGEST_START_SECONDS: i64 = 30 * 60;
+/// A container that exits after more than an hour is in no loop.
+const LONG_RUN_SECONDS: i64 = 3_600;
 /// If no Pod has started yet, one takes this long, plus the initial delay of its probes.
 const USUAL_START_SECONDS: i64 = 5;
 /// A gate stays closed once a Pod has waited this much longer than others did.
@@ -34,6 +37,8 @@ pub enum Scope {
     /// The Pods of all revisions whose template has this spec.
     Template(Rc<PodSpec>),
     Image(EcoString),
+    /// The containers with this image and a memory limit of at most so many bytes.
+    ImageWithin(EcoString, i64),
     All,
 }
 
@@ -44,6 +49,7 @@ impl Finding {
             && match &self.scope {
                 Scope::Template(spec) => spec == template,
                 Scope::Image(name) => name == image,
+                Scope::ImageWithin(name, bytes) => name == image && memory_limit(template, container).is_some_and(|limit| limit <= *bytes),
                 Scope::All => true,
             }
     }
@@ -75,10 +81,13 @@ impl Snapshot {
     }
 
     /// Returns whether a Pod that is not ready stays so, because it has had more time than others with its template needed.
+    /// One that is still pulling its image, or has time left from its startup probe, does not.
     pub fn stays_unready(&self, workload: &Workload, pod: &Pod) -> bool {
         let owner = workload.replica_sets.all().find(|it| pod.metadata.controller_of().is_some_and(|owner| owner.uid == it.metadata.uid));
         let waited = seconds(self.now.0 - bound_at(pod).unwrap_or_default().0);
         matches!(self.symptom(pod), Some(Symptom::NotReady { .. }))
+            && !is_within_startup_probe(pod, waited)
+            && self.events_of(pod).next().is_none_or(|latest| latest.reason != "Pulling" || statuses(pod).any(|it| it.started))
             && owner.and_then(|owner| workload.time_to_ready(owner)).is_none_or(|takes| takes < waited)
     }
 
@@ -105,6 +114,7 @@ impl Snapshot {
         let template = &replica_set.spec.template.spec;
         let (name, behaviour) = match self.symptom(pod)? {
             Symptom::PullFails { container } => (Some(container), ImageBehaviour { pull_fails: true, ..ready_after(Some(usual)) }),
+            Symptom::Crashes { container, .. } if restarts_after_long_run(pod, &container) => return None,
             Symptom::Crashes { container, how } => (Some(container.clone()), crashing(pod, &container, how, usual)),
             Symptom::NotReady { container } if self.stays_unready(workload, pod) && !is_exception(workload, replica_set, pod) => {
                 let is_init = |name: &EcoString| pod.spec.lasting_containers().all(|container| *name != container.text("name"));
@@ -124,12 +134,11 @@ impl Snapshot {
             |it: &Pod| containers(it.spec.value()).any(|other| other.text("name") == own.text("name") && other.text("image") == image);
         let mut others =
             workload.replica_sets.all().filter(|other| other.spec.template.spec != *template).flat_map(|it| workload.pods_of(it));
-        let works_elsewhere = !behaviour.pull_fails && others.any(|other| other.is_ready() && has_image(other));
-        Some(Finding {
-            scope: if works_elsewhere { Scope::Template(template.clone()) } else { Scope::Image(image.into()) },
-            container: name,
-            behaviour,
-        })
+        let limit = memory_limit(template, own.text("name")).filter(|_| behaviour.exit == Exit::OutOfMemory);
+        let is_alike = |it: &Pod| limit.is_none_or(|limit| memory_limit(&it.spec, own.text("name")).is_some_and(|other| other <= limit));
+        let of_image = limit.map_or_else(|| Scope::Image(image.into()), |limit| Scope::ImageWithin(image.into(), limit));
+        let works_elsewhere = !behaviour.pull_fails && others.any(|other| other.is_ready() && has_image(other) && is_alike(other));
+        Some(Finding { scope: if works_elsewhere { Scope::Template(template.clone()) } else { of_image }, container: name, behaviour })
     }
 }
 
@@ -150,6 +159,26 @@ fn is_exception(workload: &Workload, replica_set: &ReplicaSet, pod: &Pod) -> boo
         statuses(pod).filter_map(|it| if let ContainerState::Running { started_at } = it.state { Some(started_at) } else { None });
     started.max().zip(unready_since(pod)).is_some_and(|(started, since)| started < since)
         && workload.pods_of(replica_set).any(|it| it.is_ready())
+}
+
+/// Restarts add up over weeks, for example with each reboot of a node.
+fn restarts_after_long_run(pod: &Pod, container: &str) -> bool {
+    let running = statuses(pod).find(|it| it.name == container && matches!(it.state, ContainerState::Running { .. }));
+    running.and_then(last_exit).is_some_and(|exit| exit.finished_at.0 - exit.started_at.0 > LONG_RUN_SECONDS)
+}
+
+fn is_within_startup_probe(pod: &Pod, waited: Duration) -> bool {
+    let is_starting =
+        |name: &str| statuses(pod).any(|it| it.name == name && !it.started && matches!(it.state, ContainerState::Running { .. }));
+    let mut probes = pod.spec.lasting_containers().filter(|it| is_starting(it.text("name"))).flat_map(Probe::all_of);
+    probes
+        .any(|it| it.kind == ProbeKind::Startup && waited.saturating_sub(it.initial_delay) < it.period.saturating_mul(it.failure_threshold))
+}
+
+/// Returns the memory limit of a container in bytes.
+pub fn memory_limit(spec: &PodSpec, container: &str) -> Option<i64> {
+    let container = containers(spec.value()).find(|it| it.text("name") == container)?;
+    Some(resource_list(container.at_path(&["resources", "limits"])).get("memory")?.value())
 }
 
 /// A container that was ready until its last exit becomes ready in each run, which lets a rollout go on.

@@ -14,7 +14,7 @@ mod symptom;
 mod workload;
 
 pub(crate) use behaviours::bound_at;
-pub use behaviours::{Finding, Scope};
+pub use behaviours::{Finding, Scope, memory_limit};
 pub use surroundings::refusal_of;
 pub(crate) use symptom::has_sandbox;
 pub use symptom::{Crash, Symptom, last_exit, statuses, unready_since};

@@ -34,13 +34,10 @@ pub(super) struct Members {
     pub(super) pods: Vec<Pod>,
 }
 
-/// Returns the Deployments with their objects, and the ReplicaSets and Pods that are left.
-pub(super) fn group(
-    mut deployments: Vec<Deployment>,
-    replica_sets: Vec<ReplicaSet>,
-    pods: Vec<Pod>,
-    now: Time,
-) -> (Vec<Rc<Workload>>, Vec<Rc<ReplicaSet>>, Vec<Rc<Pod>>) {
+/// The Deployments with their objects, and the ReplicaSets and Pods that are left.
+type Grouped = (Vec<Rc<Workload>>, Vec<Rc<ReplicaSet>>, Vec<Rc<Pod>>);
+
+pub(super) fn group(mut deployments: Vec<Deployment>, replica_sets: Vec<ReplicaSet>, pods: Vec<Pod>, now: Time) -> Grouped {
     deployments.sort_by(|a, b| (&a.metadata.namespace, &a.metadata.name).cmp(&(&b.metadata.namespace, &b.metadata.name)));
     let by_key: BTreeMap<Key, usize> = deployments.iter().enumerate().map(|(index, it)| (it.metadata.key(), index)).collect();
     let mut all: Vec<_> = deployments.into_iter().map(|deployment| Members { deployment, replica_sets: vec![], pods: vec![] }).collect();
