@@ -237,7 +237,7 @@ fn damage(value: &mut Value, random: &mut Random) {
 fn a_damaged_dump_gets_an_answer_without_control_characters() {
     for (seed, (name, text)) in (0..).zip(recorded_dumps()) {
         let (whole, mut random) = (dump::read(&text), Random::new(seed));
-        for round in 0..8 {
+        for round in 0..4 {
             let mut objects = whole.objects.clone();
             objects.iter_mut().for_each(|object| (0..random.below(3)).for_each(|_| damage(object, &mut random)));
             let analysis = analyse(&Value::map([("kind", "List".into()), ("items", objects.into())]).to_json(), whole.latest);

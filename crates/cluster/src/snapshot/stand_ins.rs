@@ -184,7 +184,8 @@ fn lacking_pods(replica_set: &ReplicaSet, pods: &[Pod], now: Time, room: &mut i3
     let (owner, status) = (replica_set.as_controller(), &replica_set.status);
     let own = pods.iter().filter(|pod| !pod.has_ended() && pod.metadata.controller_of().is_some_and(|it| it.uid == owner.uid));
     let ready = own.clone().filter(|pod| pod.is_active() && pod.is_ready()).count() as i32;
-    let lacking = status.replicas.saturating_sub(own.count() as i32).clamp(0, *room);
+    // Pods beyond the spec would be deleted at once.
+    let lacking = status.replicas.min(replica_set.spec.replicas).saturating_sub(own.count() as i32).clamp(0, *room);
     *room -= lacking;
     let ready_since = |index: i32| match index.saturating_add(ready) {
         place if place < status.available_replicas => Some(Time(now.0 - i64::from(replica_set.spec.min_ready_seconds) - 1)),
