@@ -192,6 +192,15 @@ fn failures_of_pods_nodes_and_controllers_hit_what_their_preview_says() {
 }
 
 #[test]
+fn a_drain_waits_for_a_disruption_budget() {
+    let mut experiment = running(DETAILED, READINESS);
+    experiment.apply(Command::Kubectl("kubectl create pdb web --selector=app=web --min-available=3".into()));
+    wait(&mut experiment, 1);
+    let preview = inject(&mut experiment, &Failure::Drained("node-1".into()));
+    assert_eq!((preview.hit.len(), preview.after.lowest_available), (0, 3));
+}
+
+#[test]
 fn a_deleted_secret_stops_only_pods_that_start_later() {
     let variable = "env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]";
     let mut experiment = running(DETAILED, variable);

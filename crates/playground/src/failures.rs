@@ -180,7 +180,7 @@ impl Failure {
             Failure::Pods(pods, failure) => vec![inject_pods(pods, pod_action(*failure))],
             Failure::NodeDown(node) => vec![inject("node", node, "down")],
             Failure::Cordoned(node) => vec![kubectl(format!("cordon {node}"))],
-            Failure::Drained(node) => drain(cluster, node),
+            Failure::Drained(node) => vec![drain(node)],
             Failure::ControllerStopped(controller) => vec![inject("controller", &controller_name(*controller), "stopped")],
             Failure::Quota(key, pods) => {
                 let (namespace, name) = key.split_once('/').unwrap_or(("default", key));
@@ -364,17 +364,9 @@ fn kubectl(line: String) -> Command {
     Command::Kubectl(format!("kubectl {line}"))
 }
 
-/// Returns commands that cordon the node and delete its Pods. `kubectl drain` would refuse to delete Pods without a controller.
-fn drain(cluster: &Cluster, node: &str) -> Vec<Command> {
-    let on_node = cluster.store().pods().filter(|pod| &*pod.node_name == node && pod.metadata.deletion_timestamp.is_none());
-    let mut commands = vec![kubectl(format!("cordon {node}"))];
-    let mut pods: Vec<(&str, &str)> = on_node.map(|pod| (pod.metadata.namespace.as_str(), pod.metadata.name.as_str())).collect();
-    pods.sort_unstable();
-    for group in pods.chunk_by(|a, b| a.0 == b.0) {
-        let names: Vec<&str> = group.iter().map(|(_, name)| *name).collect();
-        commands.push(kubectl(format!("delete pod {} -n {} --wait=false", names.join(" "), group[0].0)));
-    }
-    commands
+/// Returns the command that evicts all Pods of a node, as far as disruption budgets allow.
+pub(crate) fn drain(node: &str) -> Command {
+    kubectl(format!("drain {node} --ignore-daemonsets --delete-emptydir-data --force"))
 }
 
 fn pod_action(failure: PodFailure) -> &'static str {

@@ -24,8 +24,6 @@ use std::time::Duration;
 
 /// The `minReadySeconds` that is offered. A rollout is added no sooner after the last one, so that the old Pods stay available with it.
 const WAIT_SECONDS: u64 = 30;
-/// With these, only a disruption budget holds up a drain.
-const DRAIN_FLAGS: &str = "--ignore-daemonsets --delete-emptydir-data --force";
 
 #[derive(Debug)]
 pub struct Base {
@@ -123,7 +121,7 @@ impl Base {
                 Variation::Ready(ready) => behaviour = with_ready(behaviour, ready.clone()),
                 Variation::Image(failure) => behaviour = failing(&behaviour, *failure),
                 Variation::NodeDown => after.extend(Failure::NodeDown(self.fullest_node()).commands(&self.branch, &"".into())),
-                Variation::Drain => after.push(Command::Kubectl(format!("kubectl drain {} {DRAIN_FLAGS}", self.fullest_node()))),
+                Variation::Drain => after.push(crate::failures::drain(&self.fullest_node())),
                 Variation::Release(_) => {}
                 Variation::Seed(seed) => scenario.config.seed = *seed,
             }
