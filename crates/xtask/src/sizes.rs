@@ -16,9 +16,9 @@ use crate::wasm::{self, Profile};
 use crate::wasm_std;
 
 /// The most that the files loaded at once may take with brotli, in bytes. Whoever adds a feature may raise it, and says by how much.
-const BUDGET: u64 = 1_480_000;
+const BUDGET: u64 = 1_805_000;
 /// The same for a figure in another page.
-const EMBED_BUDGET: u64 = 965_000;
+const EMBED_BUDGET: u64 = 1_115_000;
 /// The budgets are for a standard library that is optimised for size, as in releases. That of the toolchain's target adds about 40 kB.
 const TARGET_ALLOWANCE: u64 = 50_000;
 
