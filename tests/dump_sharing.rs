@@ -104,6 +104,7 @@ fn a_scenario_takes_the_output_of_kubectl_and_counts_from_its_time() {
     for (old, new, message) in [
         ("v2\n", "v1\n", "a dump needs scenario: v2"),
         ("until:", "cluster: {nodes: 2}\nuntil:", "nodes cannot be set together with a dump"),
+        ("until:", "cluster: {release: proposal}\nuntil:", "release: proposal cannot be set together with a dump"),
         ("+01:00", "", "now must be a time"),
         ("replicas: 2", "replicas: two", "of the objects: json: cannot unmarshal"),
     ] {

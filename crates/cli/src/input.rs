@@ -12,6 +12,7 @@ use rollscope_playground::lesson::{self, Listed};
 use rollscope_playground::link::{COMPARISON_PREFIX, LESSON_PREFIX, Link, decode, decode_comparison, decode_lesson};
 use rollscope_playground::manifest::Manifest;
 use rollscope_playground::reader::{self, Content, Text};
+use rollscope_playground::release_change::check_release;
 use rollscope_playground::scenario::{Scenario, parse_duration};
 use std::io::{Read, Write};
 use std::path::Path;
@@ -107,7 +108,8 @@ impl Source {
                 .map_err(|error| format!("{name}:{error}\nhint: this is not a manifest, scenario, lesson or link")),
         };
         let mut scenario = scenario?;
-        scenario.config.release = release.unwrap_or(scenario.config.release);
+        scenario.config.release =
+            check_release(&scenario.config, release.unwrap_or(scenario.config.release)).map_err(|reason| format!("{name}: {reason}"))?;
         Ok((scenario, None))
     }
 

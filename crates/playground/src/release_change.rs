@@ -11,13 +11,22 @@ use crate::format::clock;
 use crate::series::Sample;
 use crate::simulation::Done;
 use rollscope_api::hint::Hint;
-use rollscope_api::release::Release;
+use rollscope_api::release::{Fact, Release};
+use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::time::SimTime;
 use std::fmt::Display;
 use std::rc::Rc;
 
 /// The most commands that are named for ending differently.
 const MAX_COMMANDS: usize = 3;
+
+/// Fails if a cluster cannot have a release. The objects of a dump have owners and revisions, which the first design cannot hold.
+pub fn check_release(config: &ClusterConfig, release: Release) -> Result<Release, Hint> {
+    match config.snapshot.is_some() && release.has(Fact::FirstDesign) {
+        true => Err(Hint::new("{} cannot be set together with a dump", &[&"release: proposal"])),
+        false => Ok(release),
+    }
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReleaseChange {

@@ -1,9 +1,9 @@
 //! Switching to another release of Kubernetes.
 
 use super::{App, Notice};
-use crate::words::tf;
-use rollscope_api::release::{Fact, Release};
-use rollscope_playground::release_change::ReleaseChange;
+use crate::words::language;
+use rollscope_api::release::Release;
+use rollscope_playground::release_change::{ReleaseChange, check_release};
 use std::rc::Rc;
 
 /// The last switch that began a branch.
@@ -17,9 +17,8 @@ pub(super) struct Switch {
 
 impl App {
     pub(super) fn switch_release(&mut self, release: Release) {
-        // The objects of a real cluster have owners and revisions, which the first design cannot hold.
-        if release.has(Fact::FirstDesign) && self.engine.branch().config().snapshot.is_some() {
-            return self.show_status(tf("{} cannot be set together with a dump", &[&"release: proposal"]));
+        if let Err(reason) = check_release(self.engine.branch().config(), release) {
+            return self.show_status(language().translate(&reason));
         }
         let key = self.page.shown_deployment().map(|deployment| deployment.key.clone()).unwrap_or_default();
         // Arrow keys choose each release on their way through the list. A replay that nobody has used makes way for the next one.

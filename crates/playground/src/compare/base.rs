@@ -9,7 +9,7 @@ use crate::experiment::Experiment;
 use crate::failures::{Failure, ImageFailure, failing};
 use crate::images::injection;
 use crate::manifest::Manifest;
-use crate::release_change::with_names_of;
+use crate::release_change::{check_release, with_names_of};
 use crate::rollout::deployment_of_pod;
 use crate::scenario::{FirstView, Scenario};
 use crate::series::is_over;
@@ -100,7 +100,7 @@ impl Base {
         if let Some(release) =
             variations.iter().rev().find_map(|it| if let Variation::Release(release) = it { Some(*release) } else { None })
         {
-            scenario.config.release = release;
+            scenario.config.release = check_release(&scenario.config, release)?;
             scenario.steps = with_names_of(&scenario.config, &self.branch);
         }
         let (mut patch, mut after_creation, mut before, mut after) = (Value::null(), Vec::new(), Vec::new(), Vec::new());

@@ -140,11 +140,11 @@ fn drop_bulk(object: &mut Value) {
 fn convert_members(object: &mut Value, kind: &str, version: &str) {
     match kind {
         "HorizontalPodAutoscaler" => autoscaler::convert(object),
-        "PodDisruptionBudget" if version == "policy/v1beta1" => {
-            // An empty selector selects no Pods there, and all Pods in policy/v1.
-            if object.at_path(&["spec", "selector"]).and_then(Value::as_map).is_some_and(Map::is_empty) {
-                take(object.entry("spec"), "selector");
-            }
+        // An empty selector selects no Pods there, and all Pods in policy/v1.
+        "PodDisruptionBudget"
+            if version == "policy/v1beta1" && object.at_path(&["spec", "selector"]).and_then(Value::as_map).is_some_and(Map::is_empty) =>
+        {
+            take(object.entry("spec"), "selector");
         }
         "Event" => {
             for (new, core) in EVENT_MEMBERS {

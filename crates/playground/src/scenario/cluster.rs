@@ -3,13 +3,14 @@
 use super::image::{fit_to_kubelet, image_text, read_image};
 use super::parse::{ScenarioError, document, duration, fail, fail_key, object, one_of, text_of};
 use super::{format_duration, quoted};
+use crate::release_change::check_release;
 use rollscope_api::hint::Hint;
 use rollscope_api::limits::{MAX_DESCRIBED_NODES, MAX_NODES};
 use rollscope_api::meta::Labels;
 use rollscope_api::names::{is_label_key, is_label_value};
 use rollscope_api::node::{ResourceList, Taint};
 use rollscope_api::quantity::{Format, Quantity};
-use rollscope_api::release::{Fact, Release};
+use rollscope_api::release::Release;
 use rollscope_api::value::{Data, Map, Value};
 use rollscope_cluster::cluster::{ClusterConfig, KubeletModel, NodeGroup};
 use rollscope_cluster::kubelet::MainContainer;
@@ -30,9 +31,8 @@ pub(super) fn read_cluster(value: &Value, mut config: ClusterConfig) -> Result<C
     if let Some((name, member)) = members.iter().find(|(name, _)| config.snapshot.is_some() && GIVEN_BY_DUMP.contains(&name.as_str())) {
         return fail_key(member, Hint::new("{} cannot be set together with a dump", &[name]));
     }
-    config.release = members.get("release").map_or(Ok(config.release), read_release)?;
-    if let Some(member) = members.get("release").filter(|_| config.snapshot.is_some() && config.release.has(Fact::FirstDesign)) {
-        return fail_key(member, Hint::new("{} cannot be set together with a dump", &[&"release: proposal"]));
+    if let Some(member) = members.get("release") {
+        config.release = check_release(&config, read_release(member)?).or_else(|reason| fail_key(member, reason))?;
     }
     match members.get("nodes").map(|nodes| (nodes, &nodes.data)) {
         Some((nodes, Data::List(_))) => config = config.with_node_groups(read_node_groups(nodes, &OWN_NODE_LABELS)?),
