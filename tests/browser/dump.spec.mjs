@@ -14,7 +14,7 @@ const DICTIONARY = Buffer.from(read("../crates/playground/src/link/dictionary-s1
 const unpackLink = (link) => inflateRawSync(Buffer.from(link.split("#s1:")[1].slice(9), "base64url"), { dictionary: DICTIONARY }).toString();
 const dialog = (page) => page.locator("dialog.dump");
 const button = (page, name) => page.getByRole("button", { name });
-const lines = (page) => dialog(page).locator(".verdicts .line > :first-child").allInnerTexts();
+const lines = (page) => dialog(page).locator(".verdict-line > :first-child").allInnerTexts();
 const saved = (page) => page.evaluate(() => localStorage.getItem(`rollscope.experiment.${sessionStorage.getItem("rollscope.tab")}`));
 
 /**
@@ -60,6 +60,7 @@ test("the example is explained worst first, and a fix plays in a branch that sur
   const { version, branches } = JSON.parse(await saved(page));
   assert.deepEqual([version, branches.length], [4, 2]);
   await page.reload();
+  await page.locator(".stage .values", { hasText: "checkout:2.4.0" }).waitFor();
   await button(page, "Explanation").click();
   await answered(page);
   await button(page, "Show shop/checkout").click();

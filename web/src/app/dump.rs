@@ -8,6 +8,7 @@ use crate::words::{language, t, tf};
 use rollscope_cluster::cluster::ClusterConfig;
 use rollscope_cluster::snapshot::Snapshot;
 use rollscope_explain::{Analysis, Verdict, sort};
+use rollscope_playground::command::Command;
 use rollscope_playground::dump::{self, Dump, Reading, Unread};
 use rollscope_playground::experiment::Experiment;
 use rollscope_playground::scenario::{Scenario, pack_dump};
@@ -181,6 +182,20 @@ impl App {
         self.dump.close();
         self.display.stage.deployment = deployment;
         self.after_drawing.focus = Some(PLAY_ID);
+    }
+
+    /// Storage does not keep which Deployment was shown. Takes one that the last command names, or else one with missing or old Pods.
+    pub(super) fn show_deployment_of_dump(&mut self) {
+        let branch = self.engine.branch();
+        let Some(snapshot) = &branch.config().snapshot else { return };
+        let line =
+            branch.inputs().iter().rev().find_map(|input| if let Command::Kubectl(line) = &input.command { Some(line) } else { None });
+        let all = || snapshot.workloads.iter().map(|workload| &workload.deployment);
+        let named = all().find(|d| line.is_some_and(|line| line.split([' ', '/']).any(|word| d.metadata.name == word)));
+        let unfinished = || all().find(|d| d.status.available_replicas.min(d.status.updated_replicas) < d.spec.replicas);
+        if let Some(d) = named.or_else(unfinished) {
+            self.display.stage.deployment = format!("{}/{}", d.metadata.namespace, d.metadata.name);
+        }
     }
 
     pub(super) fn open_dumps(&mut self, ctx: &Context<App>, opened: Vec<OpenedFile>) {

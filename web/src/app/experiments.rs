@@ -155,10 +155,12 @@ pub(crate) fn shown_name(name: &str, example: &str) -> String {
     }
 }
 
-/// The last manifest with a Deployment that has been applied, or else the first one that will be.
+/// The last manifest with a Deployment or a ReplicationController that has been applied, or else the first one that will be.
 fn last_manifest(branch: &Branch) -> Option<String> {
     let manifest = |command: &Command| match command {
-        Command::Apply(manifest) if manifest.objects().iter().any(|object| object.kind == "Deployment") => {
+        Command::Apply(manifest)
+            if manifest.objects().iter().any(|object| ["Deployment", "ReplicationController"].contains(&object.kind.as_str())) =>
+        {
             Some(manifest.text().to_string())
         }
         _ => None,

@@ -54,7 +54,7 @@ pub(crate) fn sample(state: PodState) -> Html {
 /// `ready, 2 s to go`.
 pub(crate) fn state_words(pod: &PodView) -> String {
     let state = match (pod.state, pod.seconds_left) {
-        (PodState::Ready, Some(0)) => t("ready, not counted yet").to_string(),
+        (PodState::Ready, Some(0)) => t("ready, 0 s to go, not counted yet").to_string(),
         (PodState::Ready, Some(left)) => tf("ready, {} s to go", &[&left]),
         (PodState::CrashLoop, _) if pod.restarts == 1 => t("crash loop, 1 restart").to_string(),
         (PodState::CrashLoop, _) => tf("crash loop, {} restarts", &[&pod.restarts]),

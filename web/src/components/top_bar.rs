@@ -74,7 +74,7 @@ pub(crate) fn TopBar(TopBarProps { name, status, settings, lesson, panels, hides
             if lesson.is_some() {
                 <button type="button" class="btn" onclick={act.reform(|_: MouseEvent| Action::Lesson(LessonAction::OpenInPlayground))}>{ t("Open in the playground") }</button>
             } else {
-                <button type="button" class="btn quiet wide" aria-haspopup="dialog" title={t("Plan a rollout")} onclick={act.reform(|_: MouseEvent| Action::Planner(PlannerAction::Open))}>{ t("Plan") }</button>
+                <button type="button" class="btn quiet wide opens-planner" aria-haspopup="dialog" title={t("Plan a rollout")} onclick={act.reform(|_: MouseEvent| Action::Planner(PlannerAction::Open))}>{ t("Plan") }</button>
                 <button type="button" class="btn" aria-haspopup="dialog" title={t("Share  S")} onclick={act.reform(|_: MouseEvent| Action::Share(ShareAction::Toggle))}>{ t("Share") }</button>
             }
             <select id={LANGUAGE_ID} aria-label={t("Language")} onchange={choose_language}>{ for Language::ALL.map(option) }</select>

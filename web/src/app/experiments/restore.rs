@@ -166,5 +166,6 @@ impl App {
         }
         self.replace_experiment(experiment, saved.draft, saved.history, saved.edit);
         (self.display.stage.grouping, self.time.speed) = (saved.grouping, saved.speed);
+        self.show_deployment_of_dump();
     }
 }

@@ -4,7 +4,7 @@ use super::super::why::ledger;
 use super::{Copied, command, on_click};
 use crate::app::{Action, Answer, DumpAction};
 use crate::words::t;
-use rollscope_explain::{Cause, FieldChange, Fix, State, Verdict};
+use rollscope_explain::{Blocked, Cause, FieldChange, Fix, State, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub(super) fn Entry(props: &EntryProps) -> Html {
     let has_more = verdict.state != State::Complete;
     html! {
         <li>
-            <div class="line">
+            <div class="verdict-line">
                 if has_more {
                     <h3><button type="button" aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ line }</button></h3>
                 } else {
@@ -56,17 +56,16 @@ fn parts(verdict: &Verdict, key: &str, props: &EntryProps) -> Html {
     let EntryProps { copied, act, .. } = props;
     let next = verdict.next.iter().map(|next| html! { <p><b>{ &next.when }</b>{ " " }{ &next.sentence }</p> });
     let gaps = verdict.gaps.iter().map(|gap| html! { <><p>{ &gap.sentence }</p>{ command(&gap.command, copied, act) }</> });
-    let blocked = verdict.blocked.iter().map(|blocked| html! { <><p>{ &blocked.sentence }</p>{ ledger(&blocked.calculation) }</> });
     let changes =
         verdict.changes.iter().map(|changes| html! { <><p>{ &changes.title }</p><ul>{ for changes.fields.iter().map(change) }</ul></> });
     html! {
         <div class="parts">
             { part(t("Cause"), read, verdict.causes.iter().map(cause).collect()) }
             { part(t("What changed"), read, changes.collect()) }
-            { part(t("Why it goes no further"), read, blocked.collect()) }
+            { part(t("Why it goes no further"), t("by the controller's rules"), verdict.blocked.iter().map(blocked).collect()) }
             { part(t("What happens next"), simulated, next.collect()) }
             { part(t("Fixes"), t("each tried in a copy"), verdict.fixes.iter().map(|item| fix(item, key, props)).collect()) }
-            { part(t("Assumed"), t("for the simulation"), verdict.assumed.iter().map(|line| html! { <p class="assumed">{ line }</p> }).collect()) }
+            { part(t("Assumed"), t("for the simulation"), verdict.assumed.iter().map(|line| html! { <p class="premise">{ line }</p> }).collect()) }
             { part(t("Not in the dump"), "", gaps.collect()) }
         </div>
     }
@@ -86,6 +85,17 @@ fn cause(cause: &Cause) -> Html {
         <>
             <p><b>{ &cause.sentence }</b></p>
             <ul class="evidence">{ for cause.evidence.iter().map(|evidence| html! { <li><span>{ &evidence.object }</span>{ " " }<code>{ &evidence.text }</code></li> }) }</ul>
+        </>
+    }
+}
+
+fn blocked(blocked: &Blocked) -> Html {
+    html! {
+        <>
+            <p>{ &blocked.sentence }</p>
+            if !blocked.calculation.is_empty() {
+                <details class="sums"><summary>{ t("The sum") }</summary>{ ledger(&blocked.calculation) }</details>
+            }
         </>
     }
 }
