@@ -2,7 +2,8 @@
 
 use crate::Case;
 use rollscope_api::time::Time;
-use rollscope_playground::view::duration;
+use rollscope_kubectl::single_quoted;
+use rollscope_playground::view::{duration, pod_count};
 use std::cmp::Ordering;
 use std::fmt::Display;
 use std::time::Duration;
@@ -31,7 +32,7 @@ pub(crate) fn excerpt(text: &str) -> String {
 pub(crate) fn shell_line(words: &[&str]) -> String {
     let quote = |word: &&str| match !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./=:,@".contains(c)) {
         true => word.to_string(),
-        false => format!("'{}'", plain(word).replace('\'', r"'\''")),
+        false => single_quoted(&plain(word)),
     };
     words.iter().map(quote).collect::<Vec<_>>().join(" ")
 }
@@ -48,7 +49,7 @@ impl Case<'_> {
     }
 
     pub(crate) fn pod_count(self, count: usize) -> String {
-        if count == 1 { self.say("1 Pod", &[]) } else { self.say("{} Pods", &[&count]) }
+        pod_count(count as i64, self.language)
     }
 
     /// Returns the time between the snapshot and another moment, before or after it: `8 min 16 s`.

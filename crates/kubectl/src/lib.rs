@@ -56,5 +56,5 @@ pub use duration::human_duration;
 pub use files::{Files, is_manifest_path, is_url};
 pub use process::{EditRequest, Line, Process};
 pub use resources::as_recorded;
-pub use shell_words::{arguments, split_words};
+pub use shell_words::{arguments, single_quoted, split_words};
 pub use tables::PodColumns;

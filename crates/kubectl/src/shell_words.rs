@@ -40,6 +40,11 @@ pub fn arguments(line: &str) -> Result<Vec<String>, &'static str> {
     Ok(words)
 }
 
+/// Quotes a text so that a shell takes it as one word, whatever it contains: `'it'\''s'`.
+pub fn single_quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
+}
+
 /// Removes a leading `kubectl` or `k`.
 pub(crate) fn drop_program_name(words: &mut Vec<String>) {
     if words.first().is_some_and(|first| first == "kubectl" || first == "k") {

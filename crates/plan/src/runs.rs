@@ -5,7 +5,7 @@ use crate::plan::Plan;
 use crate::setup::documents;
 use rollscope_api::value::Value;
 use rollscope_cluster::time::SimTime;
-use rollscope_playground::command::{Command, Input};
+use rollscope_playground::command::{Command, Input, json_argument};
 use rollscope_playground::images::set_image;
 use rollscope_playground::measure::{Amounts, Measurement, Until, measure};
 use rollscope_playground::scenario::{Scenario, parse};
@@ -120,8 +120,8 @@ impl Plan {
         let container = Value::map([("name", self.stage.container.as_str().into()), ("image", self.stage.next_image.as_str().into())]);
         let template = Value::map([("spec", Value::map([("containers", vec![container].into())]))]);
         let patch = Value::map([("spec", Value::map([("strategy", strategy.to_value()), ("template", template)]))]);
-        let patch = patch.to_json().replace('\'', "\\u0027");
-        Command::Kubectl(format!("kubectl patch deployment/{} -n {} -p '{patch}'", self.name(), self.namespace()))
+        let patch = json_argument(&patch.to_json());
+        Command::Kubectl(format!("kubectl patch deployment/{} -n {} -p {patch}", self.name(), self.namespace()))
     }
 }
 

@@ -72,6 +72,11 @@ pub(crate) fn namespace_flag(namespace: &str, context: &str) -> String {
     if namespace == context { String::new() } else { format!(" -n {namespace}") }
 }
 
+/// Quotes JSON for a command line. An apostrophe in it becomes an escape of JSON, so the argument is one quoted piece.
+pub fn json_argument(json: &str) -> String {
+    format!("'{}'", json.replace('\'', "\\u0027"))
+}
+
 /// A command and the time at which it is given. It runs after everything else that is due at that time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Input {

@@ -5,7 +5,7 @@ use crate::assumptions::nodes::Nodes;
 use crate::assumptions::objects::stand_in;
 use crate::assumptions::workload::Workload;
 use crate::branch::Branch;
-use crate::command::{Command, namespace_flag};
+use crate::command::{Command, json_argument, namespace_flag};
 use crate::deployment_view::{DeploymentView, lasting_obstacle};
 use crate::obstacle::Obstacle;
 use crate::rollout::{deployment_of_pod, owned_replica_sets};
@@ -108,8 +108,8 @@ fn candidates(cluster: &Cluster, d: &Deployment, view: &DeploymentView) -> Vec<(
 /// Expects a change of the Deployment's spec as JSON.
 fn patch(cluster: &Cluster, d: &Deployment, spec: &str) -> Command {
     let namespace = namespace_flag(&d.metadata.namespace, cluster.namespace_of_context());
-    let spec = spec.replace('\'', "\\u0027");
-    Command::Kubectl(format!("kubectl patch deployment/{}{namespace} -p '{{\"spec\":{spec}}}'", d.metadata.name))
+    let patch = json_argument(&format!("{{\"spec\":{spec}}}"));
+    Command::Kubectl(format!("kubectl patch deployment/{}{namespace} -p {patch}", d.metadata.name))
 }
 
 /// Gives a container a startup probe that asks like the probe that restarts it.

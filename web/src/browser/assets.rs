@@ -4,7 +4,14 @@ use super::dom::document;
 use std::collections::BTreeMap;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{HtmlScriptElement, Response};
+use web_sys::{HtmlScriptElement, Response, Worker, WorkerOptions, WorkerType};
+
+/// Starts a script as a module in a Web Worker. Returns `None` if the browser refuses.
+pub(super) fn module_worker(name: &str) -> Option<Worker> {
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    Worker::new_with_options(&asset_url(name)?, &options).ok()
+}
 
 pub(super) fn asset_url(name: &str) -> Option<String> {
     let list = document()?.get_element_by_id("assets")?.text_content()?;

@@ -1,6 +1,6 @@
 //! Checks the manifest in a worker, shortly after the user stops typing, so that a long manifest does not block the page.
 
-use super::assets::asset_url;
+use super::assets::module_worker;
 use super::frames;
 use crate::check::{self, Basis, Findings};
 use crate::words::language;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
 /// How long after the last key the check starts, in milliseconds.
@@ -67,9 +67,7 @@ impl Checker {
     }
 
     fn start_worker(&self) -> Option<Worker> {
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(&asset_url("checker.js")?, &options).ok()?;
+        let worker = module_worker("checker.js")?;
         let has_failed = self.has_failed.clone();
         let on_error = Closure::<dyn FnMut()>::new(move || has_failed.set(true));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));

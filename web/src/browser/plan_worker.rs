@@ -1,6 +1,6 @@
 //! A worker that does the jobs of a plan, one at a time. Where the browser cannot run it, the page does them itself between frames.
 
-use super::assets::asset_url;
+use super::assets::module_worker;
 use super::frames;
 use crate::plan_job::{Job, Outcome, Workshop};
 use crate::words::language;
@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
 /// Each worker has its own copy of the program and its memory.
@@ -72,9 +72,7 @@ impl PlanWorker {
 }
 
 fn start_worker(reply: &Callback<Reply>) -> Option<Running> {
-    let options = WorkerOptions::new();
-    options.set_type(WorkerType::Module);
-    let worker = Worker::new_with_options(&asset_url("planner.js")?, &options).ok()?;
+    let worker = module_worker("planner.js")?;
     // The reply may drop these closures, so it must not run inside of them.
     let later = |reply: &Callback<Reply>, content: Reply| {
         let reply = reply.clone();

@@ -2,7 +2,7 @@
 //!
 //! Follows the rules of `split_words`, but a quote that is not closed is no error: the user is still typing.
 
-use crate::shell_words::drop_program_name;
+use crate::shell_words::{drop_program_name, single_quoted};
 
 /// The command line up to the cursor.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -122,7 +122,7 @@ pub(super) fn quote(word: &str, quote: Option<char>) -> String {
     match quote {
         None if word.chars().all(is_plain) => word.to_string(),
         Some('"') if !word.contains(['"', '\\', '$', '`']) => format!("\"{word}\""),
-        _ => format!("'{}'", word.replace('\'', "'\\''")),
+        _ => single_quoted(word),
     }
 }
 

@@ -4,7 +4,7 @@ use super::played::find;
 use super::variation::{Variation, has_field, set_field};
 use super::{Played, Run};
 use crate::branch::Branch;
-use crate::command::{Command, Input};
+use crate::command::{Command, Input, json_argument};
 use crate::experiment::Experiment;
 use crate::failures::{Failure, ImageFailure, failing};
 use crate::images::injection;
@@ -246,8 +246,8 @@ impl Base {
 
     fn patch(&self, kind: &str, patch: &Value) -> Command {
         let (namespace, name) = self.deployment.split_once('/').unwrap_or_default();
-        let patch = patch.to_json().replace('\'', "\\u0027");
-        Command::Kubectl(format!("kubectl patch deployment/{name} -n {namespace} --type={kind} -p '{patch}'"))
+        let patch = json_argument(&patch.to_json());
+        Command::Kubectl(format!("kubectl patch deployment/{name} -n {namespace} --type={kind} -p {patch}"))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Obstacles and the way back in the first design, which has no owners and no `rollout undo`.
 
 use super::{ReplicaSetView, Stuck};
-use crate::command::namespace_flag;
+use crate::command::{json_argument, namespace_flag};
 use crate::rollout::deployments;
 use rollscope_api::deployment::Deployment;
 use rollscope_api::first_design::POD_TEMPLATE_HASH;
@@ -32,8 +32,9 @@ pub(super) fn way_back<'a>(cluster: &Cluster, d: &Deployment, views: &'a [Replic
     let command = match changed_images(&d.spec.template, &template) {
         Some(images) => format!("kubectl set image {target} {images}"),
         None => {
-            let value = template.to_value().to_json().replace('\'', "\\u0027");
-            format!(r#"kubectl patch {target} --type=json -p '[{{"op":"replace","path":"/spec/template","value":{value}}}]'"#)
+            let value = template.to_value().to_json();
+            let patch = json_argument(&format!(r#"[{{"op":"replace","path":"/spec/template","value":{value}}}]"#));
+            format!("kubectl patch {target} --type=json -p {patch}")
         }
     };
     Some((old, command))

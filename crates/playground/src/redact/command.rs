@@ -4,6 +4,7 @@ use super::files::{Destination, file_name};
 use super::object::Target;
 use super::{Redactor, UNKNOWN_KEY, manifest};
 use crate::shell::{Part, first_line};
+use rollscope_kubectl::single_quoted;
 
 /// The flags that matter here and whose value may be the next word.
 const FLAGS_WITH_VALUE: &str = "-n --namespace -o --output -l --selector -f --filename -c --containers -e --env -p --patch --overrides \
@@ -170,7 +171,7 @@ impl Call<'_> {
 /// Writes a word so that a shell reads it as one.
 fn quote(word: &str) -> String {
     let is_plain = !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_=./:,@+".contains(c));
-    if is_plain { word.to_string() } else { format!("'{}'", word.replace('\'', r"'\''")) }
+    if is_plain { word.to_string() } else { single_quoted(word) }
 }
 
 /// Returns the index of `kubectl`, which may follow a prompt or `watch`.

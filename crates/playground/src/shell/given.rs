@@ -16,7 +16,7 @@ use crate::command::Command;
 use crate::experiment::Experiment;
 use crate::simulation::Done;
 use rollscope_api::hint::Hint;
-use rollscope_kubectl::{Files, is_manifest_path, is_read_only, is_url, manifest_paths};
+use rollscope_kubectl::{Files, is_manifest_path, is_read_only, is_url, manifest_paths, single_quoted};
 use std::rc::Rc;
 
 const FILE_DELIMITER: &str = "END_OF_GIVEN_FILE";
@@ -90,7 +90,7 @@ impl Desk<'_> {
             for (path, text, delimiter) in self.find(&path) {
                 let longest = text.lines().filter(|line| line.starts_with(FILE_DELIMITER)).map(str::len).max();
                 let delimiter = format!("{delimiter:_<0$}", longest.map_or(0, |longest| longest.min(u16::MAX as usize - 1) + 1));
-                out += &format!("cat > '{}' <<'{delimiter}'\n{text}\n{delimiter}\n", path.replace('\'', r"'\''"));
+                out += &format!("cat > {} <<'{delimiter}'\n{text}\n{delimiter}\n", single_quoted(&path));
             }
         }
         out + line
