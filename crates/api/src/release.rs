@@ -31,7 +31,7 @@ pub enum Release {
 }
 
 impl Release {
-    /// Oldest first.
+    /// In the order in which they appeared.
     pub const ALL: [Release; 9] = [
         Release::Proposal,
         Release::V1_15,

@@ -33,7 +33,7 @@ pub(crate) struct Arguments {
     /// A kubectl command to try in a copy of the cluster.
     #[arg(long, value_name = "COMMAND")]
     then: Option<String>,
-    /// Output format.
+    /// Print text for people, or JSON for programs.
     #[arg(short, long, value_enum, default_value = "text")]
     output: Output,
     #[command(flatten)]

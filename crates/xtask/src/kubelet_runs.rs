@@ -12,7 +12,7 @@ const FLICKER: f64 = 0.05;
 struct Change {
     at: f64,
     lasts: f64,
-    /// As JSON.
+    /// The Pod's fields as JSON, so that states can be compared and sorted.
     state: String,
 }
 

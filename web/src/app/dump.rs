@@ -59,7 +59,7 @@ pub(crate) enum DumpView {
 pub(crate) struct Answer {
     pub snapshot: Rc<Snapshot>,
     language: Language,
-    /// Worst first.
+    /// Sorted so that the worst comes first.
     pub verdicts: Vec<Verdict>,
     /// The parts of the text that could not be read.
     pub unread: Vec<String>,

@@ -108,7 +108,7 @@ impl Snapshot {
         self.source.iter().any(|object| object.text("kind") == kind)
     }
 
-    /// Includes stand-ins.
+    /// Iterates over the nodes, including the stand-ins for missing ones.
     pub fn nodes(&self) -> impl Iterator<Item = &Rc<Node>> {
         self.nodes.values()
     }

@@ -93,7 +93,7 @@ impl Subject {
 
     /// Takes over the resources that a LimitRange has given the Pod of the trial, as the simple kubelet has no admission.
     ///
-    /// That kubelet reads neither ConfigMaps nor Secrets, so they stay out of its runs and their links.
+    /// The simple kubelet reads neither ConfigMaps nor Secrets, so they stay out of its runs and their links.
     pub(super) fn adopt(&mut self, trial: &Trial, is_detailed: bool) {
         let has_limit_range = self.companions.iter().any(|object| object.text("kind") == "LimitRange");
         let spec = self.deployment.entry("spec").entry("template").entry("spec");

@@ -20,7 +20,7 @@ pub enum Variation {
     Image(ImageFailure),
     /// The node with the most Pods of the Deployment stops right after the change.
     NodeDown,
-    /// That node is drained.
+    /// The node with the most Pods of the Deployment is drained right after the change.
     Drain,
     Release(Release),
     Seed(u64),

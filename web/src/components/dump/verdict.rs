@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(super) struct EntryProps {
     pub answer: Rc<Answer>,
     pub index: usize,
-    /// At first.
+    /// The state until the user folds or unfolds the entry.
     pub is_unfolded: bool,
     pub copied: Copied,
     pub act: Callback<Action>,

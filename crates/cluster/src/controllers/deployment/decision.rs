@@ -157,7 +157,7 @@ pub struct Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Labelled {
     Template,
-    /// That many of its Pods.
+    /// Holds the number of Pods that were labelled.
     Pods(i32),
     Selector,
 }

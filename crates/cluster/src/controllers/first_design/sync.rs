@@ -101,7 +101,7 @@ impl Sync<'_, '_> {
         }
     }
 
-    /// Step 3.
+    /// Creates the ReplicationController for the template, which is step 3 of the design.
     fn create_controller(&mut self) -> Outcome {
         let Deployment { metadata: ObjectMeta { name, namespace, .. }, spec, .. } = self.deployment;
         let (hash, mut template, mut selector) = (hash(&spec.template), spec.template.clone(), spec.selector.clone());
